@@ -1,0 +1,92 @@
+package io.nodewright.sandbox.compatibility;
+
+import io.nodewright.sandbox.binaries.ProgramCache;
+import io.nodewright.sandbox.process.Checkout;
+import io.nodewright.sandbox.process.Commands;
+import io.nodewright.sandbox.process.FolderRemoval;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The previous release, built from git history into the user's cache.
+///
+/// @param root its source tree
+record PreviousRelease(Path root) {
+  static final String COMMIT = "d56e176";
+
+  /// Committed recordings of that release, so that the default suite needs no git history.
+  static final Path FIXTURES = Checkout.root().resolve("sandbox/src/test/releases").resolve(COMMIT);
+
+  /// Whether this run records the fixtures again.
+  static final boolean RECORDING = Boolean.getBoolean("release.record");
+
+  /// Builds the release, unless it is cached or `-Drelease.dir` names a built copy.
+  static PreviousRelease provide() throws IOException {
+    String built = System.getProperty("release.dir");
+    if (built != null) {
+      return new PreviousRelease(Path.of(built));
+    }
+    Path cache =
+        Files.createDirectories(
+            ProgramCache.caches(System.getenv()).resolve("nodewright-releases"));
+    Path root = cache.resolve(COMMIT);
+    if (!Files.exists(root)) {
+      Path work = Files.createTempDirectory(cache, "build");
+      try {
+        export(work);
+        build(work);
+        Files.move(work, root);
+      } finally {
+        FolderRemoval.of(work);
+      }
+    }
+    return new PreviousRelease(root);
+  }
+
+  Path classes(String module) {
+    return root.resolve(module).resolve("target/classes");
+  }
+
+  /// The class path of the module's container image.
+  List<Path> classPath(String module) throws IOException {
+    try (Stream<Path> files = Files.walk(root.resolve(module).resolve("target"))) {
+      return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+    }
+  }
+
+  private static void export(Path work) throws IOException {
+    String archive = work.resolve("source.tar").toString();
+    try {
+      Commands.run(
+          new ProcessBuilder("git", "archive", "-o", archive, COMMIT)
+              .directory(Checkout.root().toFile()));
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot read commit " + COMMIT + "; in a shallow clone, run git fetch --unshallow", e);
+    }
+    Commands.run(
+        new ProcessBuilder("tar", "-xf", archive, "--exclude=*/src/test").directory(work.toFile()));
+  }
+
+  private static void build(Path work) throws IOException {
+    // Static analysis takes most of the build time and does not affect the classes.
+    Path pom = work.resolve("pom.xml");
+    Files.writeString(
+        pom, Files.readString(pom).replaceAll("<arg>-Xplugin:ErrorProne.*</arg>", ""));
+    ProcessBuilder maven =
+        new ProcessBuilder(
+            "mvn",
+            "-B",
+            "-q",
+            "-DskipTests",
+            "-Dspotless.skip",
+            "-pl",
+            "sandbox",
+            "-am",
+            "package");
+    maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    Commands.run(maven.directory(work.toFile()));
+  }
+}

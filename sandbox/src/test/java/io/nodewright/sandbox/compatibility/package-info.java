@@ -1,0 +1,5 @@
+/// Compatibility with the previous release and with each supported Kubernetes version.
+@NullMarked
+package io.nodewright.sandbox.compatibility;
+
+import org.jspecify.annotations.NullMarked;
