@@ -324,38 +324,8 @@ schema:
         - spec.packages.*.resources.memoryLimit
       add:
         maxLength: 64
-        x-kubernetes-validations:
-          - rule: isQuantity(string(self)) # V26
-            messageExpression: "'\"' + string(self) + '\" is not a quantity; use e.g. 500m or 128Mi'"
-            message: is not a quantity; use e.g. 500m or 128Mi
-
-    - at: [spec.packages.*.resources]
-      add:
-        x-kubernetes-validations:
-          - rule: >- # V14
-              [has(self.cpuRequest) ? string(self.cpuRequest) : '0', has(self.cpuLimit) ? string(self.cpuLimit) : '0',
-              has(self.memoryRequest) ? string(self.memoryRequest) : '0', has(self.memoryLimit) ? string(self.memoryLimit) : '0']
-              .filter(q, !isQuantity(q) || quantity(q).compareTo(quantity('0')) != 0).size() in [0, 4]
-            message: if any resource override is set, all of cpuRequest, cpuLimit, memoryRequest, memoryLimit must be set
-          - rule: >- # V15
-              !has(self.cpuRequest) || !has(self.cpuLimit) || !isQuantity(string(self.cpuRequest)) || !isQuantity(string(self.cpuLimit))
-              || quantity(string(self.cpuLimit)).compareTo(quantity('0')) == 0 || quantity(string(self.cpuRequest)).compareTo(quantity('0')) == 0
-              || !quantity(string(self.cpuLimit)).isLessThan(quantity(string(self.cpuRequest)))
-            fieldPath: .cpuLimit
-            messageExpression: "'cpuLimit (' + string(self.cpuLimit) + ') must be >= cpuRequest (' + string(self.cpuRequest) + ')'"
-            message: cpuLimit must be >= cpuRequest
-          - rule: >-
-              !has(self.memoryRequest) || !has(self.memoryLimit) || !isQuantity(string(self.memoryRequest)) || !isQuantity(string(self.memoryLimit))
-              || quantity(string(self.memoryLimit)).compareTo(quantity('0')) == 0 || quantity(string(self.memoryRequest)).compareTo(quantity('0')) == 0
-              || !quantity(string(self.memoryLimit)).isLessThan(quantity(string(self.memoryRequest)))
-            fieldPath: .memoryLimit
-            messageExpression: "'memoryLimit (' + string(self.memoryLimit) + ') must be >= memoryRequest (' + string(self.memoryRequest) + ')'"
-            message: memoryLimit must be >= memoryRequest
-          - rule: >- # V16
-              [has(self.cpuRequest) ? string(self.cpuRequest) : '0', has(self.cpuLimit) ? string(self.cpuLimit) : '0',
-              has(self.memoryRequest) ? string(self.memoryRequest) : '0', has(self.memoryLimit) ? string(self.memoryLimit) : '0']
-              .all(q, !isQuantity(q) || quantity(q).compareTo(quantity('0')) >= 0)
-            message: all resource values must be positive
+        # No CEL rules here: before Kubernetes 1.34, maxLength does not bound the estimated cost of an
+        # int-or-string field, and the API server rejects the CRD. The webhook validates quantities.
 
     - at: [spec.packages.*.uninstall] # V17
       add:

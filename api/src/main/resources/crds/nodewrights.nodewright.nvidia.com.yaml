@@ -342,10 +342,6 @@ spec:
                               - type: string
                             x-kubernetes-int-or-string: true
                             maxLength: 64
-                            x-kubernetes-validations:
-                              - rule: isQuantity(string(self))
-                                messageExpression: '''"'' + string(self) + ''" is not a quantity; use e.g. 500m or 128Mi'''
-                                message: is not a quantity; use e.g. 500m or 128Mi
                           cpuRequest:
                             description: CPU request of each container.
                             pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
@@ -354,10 +350,6 @@ spec:
                               - type: string
                             x-kubernetes-int-or-string: true
                             maxLength: 64
-                            x-kubernetes-validations:
-                              - rule: isQuantity(string(self))
-                                messageExpression: '''"'' + string(self) + ''" is not a quantity; use e.g. 500m or 128Mi'''
-                                message: is not a quantity; use e.g. 500m or 128Mi
                           memoryLimit:
                             description: Memory limit of each container.
                             pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
@@ -366,10 +358,6 @@ spec:
                               - type: string
                             x-kubernetes-int-or-string: true
                             maxLength: 64
-                            x-kubernetes-validations:
-                              - rule: isQuantity(string(self))
-                                messageExpression: '''"'' + string(self) + ''" is not a quantity; use e.g. 500m or 128Mi'''
-                                message: is not a quantity; use e.g. 500m or 128Mi
                           memoryRequest:
                             description: Memory request of each container.
                             pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$"
@@ -378,24 +366,7 @@ spec:
                               - type: string
                             x-kubernetes-int-or-string: true
                             maxLength: 64
-                            x-kubernetes-validations:
-                              - rule: isQuantity(string(self))
-                                messageExpression: '''"'' + string(self) + ''" is not a quantity; use e.g. 500m or 128Mi'''
-                                message: is not a quantity; use e.g. 500m or 128Mi
                         type: object
-                        x-kubernetes-validations:
-                          - rule: "[has(self.cpuRequest) ? string(self.cpuRequest) : '0', has(self.cpuLimit) ? string(self.cpuLimit) : '0', has(self.memoryRequest) ? string(self.memoryRequest) : '0', has(self.memoryLimit) ? string(self.memoryLimit) : '0'] .filter(q, !isQuantity(q) || quantity(q).compareTo(quantity('0')) != 0).size() in [0, 4]"
-                            message: "if any resource override is set, all of cpuRequest, cpuLimit, memoryRequest, memoryLimit must be set"
-                          - rule: '!has(self.cpuRequest) || !has(self.cpuLimit) || !isQuantity(string(self.cpuRequest)) || !isQuantity(string(self.cpuLimit)) || quantity(string(self.cpuLimit)).compareTo(quantity(''0'')) == 0 || quantity(string(self.cpuRequest)).compareTo(quantity(''0'')) == 0 || !quantity(string(self.cpuLimit)).isLessThan(quantity(string(self.cpuRequest)))'
-                            fieldPath: .cpuLimit
-                            messageExpression: '''cpuLimit ('' + string(self.cpuLimit) + '') must be >= cpuRequest ('' + string(self.cpuRequest) + '')'''
-                            message: cpuLimit must be >= cpuRequest
-                          - rule: '!has(self.memoryRequest) || !has(self.memoryLimit) || !isQuantity(string(self.memoryRequest)) || !isQuantity(string(self.memoryLimit)) || quantity(string(self.memoryLimit)).compareTo(quantity(''0'')) == 0 || quantity(string(self.memoryRequest)).compareTo(quantity(''0'')) == 0 || !quantity(string(self.memoryLimit)).isLessThan(quantity(string(self.memoryRequest)))'
-                            fieldPath: .memoryLimit
-                            messageExpression: '''memoryLimit ('' + string(self.memoryLimit) + '') must be >= memoryRequest ('' + string(self.memoryRequest) + '')'''
-                            message: memoryLimit must be >= memoryRequest
-                          - rule: "[has(self.cpuRequest) ? string(self.cpuRequest) : '0', has(self.cpuLimit) ? string(self.cpuLimit) : '0', has(self.memoryRequest) ? string(self.memoryRequest) : '0', has(self.memoryLimit) ? string(self.memoryLimit) : '0'] .all(q, !isQuantity(q) || quantity(q).compareTo(quantity('0')) >= 0)"
-                            message: all resource values must be positive
                       stageTimeout:
                         description: "Bound of one attempt of a stage, such as 30m; 0 for none. An interrupt stage is bound as a whole."
                         type: string

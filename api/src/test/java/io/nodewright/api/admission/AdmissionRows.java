@@ -67,10 +67,11 @@ public final class AdmissionRows {
     }
 
     /// Whether the schema alone refuses it, with these words: not what compares with the stored
-    /// object or looks at others, nor globs, values of labels and a name that older objects have.
+    /// object or looks at others, nor globs, label values, quantities or a package's `name`.
     public boolean refusedBySchema() {
       return !accepted()
           && BEYOND_THE_SCHEMA.stream().noneMatch(rule::startsWith)
+          && !path.contains(".resources")
           && !words.contains("values: [-x]");
     }
 

@@ -159,7 +159,7 @@ public final class SchemaRules {
     acceptedPolicy("S12", spec.formatted(strategy, parameter, good));
   }
 
-  /// All four are set, as the schema's further rules ask (V14).
+  /// All four are set, as the webhook requires.
   private static String resources(String cpu, String memory) {
     return with(
         "resources: {cpuRequest: %s, cpuLimit: %s, memoryRequest: %s, memoryLimit: 1Gi}"
