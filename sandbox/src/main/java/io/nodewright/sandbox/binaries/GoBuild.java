@@ -1,6 +1,5 @@
 package io.nodewright.sandbox.binaries;
 
-import io.nodewright.sandbox.process.HostPrograms;
 import io.nodewright.sandbox.process.LogTail;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,16 +30,37 @@ final class GoBuild {
     this.cache = cache;
   }
 
-  /// A build with this computer's Go; empty when it has none.
-  static Optional<GoBuild> on(ProgramCache cache) {
-    return HostPrograms.find("go").map(go -> new GoBuild(go, cache));
+  /// Uses the Go on the `PATH`, or else installs one from conda-forge.
+  ///
+  /// @throws IOException if neither is possible; the message says how to get `program`
+  static GoBuild find(Map<String, String> environment, ProgramCache cache, KubeProgram program)
+      throws IOException {
+    for (String directory : environment.getOrDefault("PATH", "").split(":", -1)) {
+      Path go = Path.of(directory, "go");
+      if (go.isAbsolute() && Files.isRegularFile(go) && Files.isExecutable(go)) {
+        return new GoBuild(go.toString(), cache);
+      }
+    }
+    Optional<Path> bin = new CondaPackage("go", "").install(environment);
+    if (bin.isEmpty()) {
+      throw new IOException(
+          """
+          cannot install %s: put Go 1.21 or later on the PATH, or on x86-64 install micromamba:
+            bash <(curl -fsSL https://micro.mamba.pm/install.sh)\
+          """
+              .formatted(program.name()));
+    }
+    return new GoBuild(bin.get().resolve("go").toString(), cache);
   }
 
   /// Builds `program` into the cache. Takes minutes.
   ///
   /// @throws IOException when it does not build; the text has the end of Go's output
   void build(KubeProgram program) throws IOException {
-    LOG.info("building {} from {}", program.name(), program.moduleAtVersion());
+    LOG.info(
+        "Building {} from {}; this takes a few minutes, once",
+        program.name(),
+        program.moduleAtVersion());
     Path work =
         cache.folder().resolve(".modules").resolve(program.moduleAtVersion().replace('/', '+'));
     Files.createDirectories(work);

@@ -2,58 +2,85 @@ package io.nodewright.sandbox.binaries;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds the control plane's programs, or gets them.
+/// Provides the control plane and test tools: from the cache, else conda-forge, else a Go build.
 public final class KubeBinaries {
+  private final Map<String, String> environment;
+  private final KubernetesVersion kubernetes;
+  private final boolean buildEtcd;
   private final ProgramCache cache;
-  private final Release release;
 
-  /// Programs in `cache`, downloaded from `release` where this computer has no Go.
-  public KubeBinaries(ProgramCache cache, Release release) {
-    this.cache = cache;
-    this.release = release;
+  private KubeBinaries(Map<String, String> environment, KubernetesVersion kubernetes) {
+    this.environment = Map.copyOf(environment);
+    this.kubernetes = kubernetes;
+    String etcd = environment.getOrDefault("NODEWRIGHT_ETCD", "");
+    this.buildEtcd = etcd.equals("3.6");
+    if (!buildEtcd && !etcd.isEmpty()) {
+      throw new IllegalArgumentException(
+          "NODEWRIGHT_ETCD: \"%s\" is not available; use 3.6 or leave it unset".formatted(etcd));
+    }
+    this.cache =
+        new ProgramCache(
+            ProgramCache.caches(environment)
+                .resolve("nodewright-kube")
+                .resolve(kubernetes.gitVersion() + (buildEtcd ? "-etcd3.6" : "")));
   }
 
-  /// The cache and servers that the environment names.
-  public static KubeBinaries of(Map<String, String> environment) throws IOException {
-    return new KubeBinaries(ProgramCache.of(environment), Release.of(environment));
-  }
-
-  /// The folder that has all of `programs`. What is missing is built from its Go module, which
-  /// takes minutes, or downloaded where there is no Go. Other processes that use the cache are
-  /// waited for.
+  /// Reads `XDG_CACHE_HOME`, `NODEWRIGHT_KUBERNETES` and `NODEWRIGHT_ETCD`. Setting the last to 3.6
+  /// builds etcd from source: conda-forge's 3.4 lacks the watch progress requests that the API
+  /// server needs to serve consistent lists from its cache.
   ///
-  /// @throws IOException when a program can be had neither way
+  /// @throws IllegalArgumentException if a version is not available
+  public static KubeBinaries of(Map<String, String> environment) throws IOException {
+    String version = environment.getOrDefault("NODEWRIGHT_KUBERNETES", "");
+    return new KubeBinaries(
+        environment,
+        version.isEmpty() ? KubernetesVersion.NEWEST : KubernetesVersion.parse(version));
+  }
+
+  /// The same settings with another Kubernetes version.
+  public KubeBinaries withKubernetes(KubernetesVersion version) {
+    return new KubeBinaries(environment, version);
+  }
+
+  /// The version of the Kubernetes programs that [#provide] returns.
+  public KubernetesVersion kubernetes() {
+    return kubernetes;
+  }
+
+  /// Returns a directory that contains all `programs`. Safe to call from several processes.
+  ///
+  /// @throws IOException if a program can be neither installed nor built
   public Path provide(List<KubeProgram> programs) throws IOException {
-    if (!missing(programs).isEmpty()) {
-      cache.exclusively(() -> get(missing(programs)));
+    for (KubeProgram requested : programs) {
+      KubeProgram program = requested.at(kubernetes);
+      if (!cache.has(program)) {
+        cache.exclusively(() -> installIfMissing(program));
+      }
     }
     return cache.folder();
   }
 
-  private void get(List<KubeProgram> programs) throws IOException {
-    Optional<GoBuild> go = GoBuild.on(cache);
-    Download download = new Download(release, cache);
-    for (KubeProgram program : programs) {
-      if (go.isPresent()) {
-        go.get().build(program);
-      } else {
-        download.fetch(program);
-      }
+  private void installIfMissing(KubeProgram program) throws IOException {
+    if (cache.has(program)) {
+      return;
+    }
+    Optional<Path> bin = installFromConda(program);
+    if (bin.isPresent()) {
+      cache.link(program, bin.get().resolve(program.upstreamName()));
+    } else {
+      GoBuild.find(environment, cache, program).build(program);
     }
   }
 
-  private List<KubeProgram> missing(List<KubeProgram> programs) throws IOException {
-    List<KubeProgram> missing = new ArrayList<>();
-    for (KubeProgram program : programs) {
-      if (!cache.has(program)) {
-        missing.add(program);
-      }
+  private Optional<Path> installFromConda(KubeProgram program) throws IOException {
+    Optional<CondaPackage> conda = CondaPackage.containing(program);
+    if (conda.isEmpty() || (buildEtcd && program.name().equals("etcd"))) {
+      return Optional.empty();
     }
-    return missing;
+    return conda.get().install(environment);
   }
 }

@@ -9,11 +9,11 @@ import java.util.List;
 /// @param version the module's version, with the leading `v`
 /// @param mainPackage the import path of its main package
 public record KubeProgram(String name, String module, String version, String mainPackage) {
-  /// The version of Kubernetes that a sandbox runs; the cache folder is named for it.
-  public static final String KUBERNETES_VERSION = "v1.34.4";
+  /// The version of Kubernetes that a sandbox runs by default.
+  public static final String KUBERNETES_VERSION = KubernetesVersion.NEWEST.gitVersion();
 
   private static final String ETCD_VERSION = "v3.6.16";
-  private static final String HELM_VERSION = "v3.19.5";
+  private static final String HELM_VERSION = "v3.19.0";
   private static final String HELM_MODULE = "helm.sh/helm/v3";
   private static final String PROMETHEUS_MODULE = "github.com/prometheus/prometheus";
   private static final String PROMETHEUS_VERSION = "v0.316.0";
@@ -33,6 +33,10 @@ public record KubeProgram(String name, String module, String version, String mai
   /// Installs charts; for the tests of the chart.
   public static final KubeProgram HELM =
       new KubeProgram("helm", HELM_MODULE, HELM_VERSION, HELM_MODULE + "/cmd/helm");
+
+  /// Helm 4, installed as `helm4`.
+  public static final KubeProgram HELM_4 =
+      new KubeProgram("helm4", "helm.sh/helm/v4", "v4.2.0", "helm.sh/helm/v4/cmd/helm");
 
   /// Judges metrics and alerts; for the tests of both.
   public static final KubeProgram PROMTOOL =
@@ -64,6 +68,18 @@ public record KubeProgram(String name, String module, String version, String mai
   private static KubeProgram kubernetes(String name) {
     return new KubeProgram(
         name, KUBERNETES_MODULE, KUBERNETES_VERSION, KUBERNETES_MODULE + "/cmd/" + name);
+  }
+
+  /// This program for a cluster of the given version.
+  KubeProgram at(KubernetesVersion kubernetes) {
+    return partOfKubernetes()
+        ? new KubeProgram(name, module, kubernetes.gitVersion(), mainPackage)
+        : this;
+  }
+
+  /// The file name in the program's own releases.
+  String upstreamName() {
+    return equals(HELM_4) ? HELM.name : name;
   }
 
   /// Module and version as Go writes them, which is also the stamp of a finished program.

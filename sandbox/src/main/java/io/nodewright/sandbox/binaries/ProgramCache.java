@@ -11,17 +11,11 @@ import java.util.Map;
 
 /// The folder with the finished programs, shared by all sandboxes of a user.
 ///
-/// Beside each program lies a stamp, `.built/NAME`, with the module and version it was made from.
-/// It is written last, so a program without its stamp is one that was never finished.
+/// Beside each program lies a stamp, `.built/NAME`, with the module and version it was requested
+/// at. It is written last, so a program without its stamp is one that was never finished.
 ///
 /// @param folder the folder; made when first needed
 public record ProgramCache(Path folder) {
-  /// `$XDG_CACHE_HOME/nodewright-kube/VERSION`, by default below `~/.cache`.
-  public static ProgramCache of(Map<String, String> environment) {
-    return new ProgramCache(
-        caches(environment).resolve("nodewright-kube").resolve(KubeProgram.KUBERNETES_VERSION));
-  }
-
   /// `$XDG_CACHE_HOME`, by default `~/.cache`.
   public static Path caches(Map<String, String> environment) {
     String given = environment.getOrDefault("XDG_CACHE_HOME", "");
@@ -51,17 +45,27 @@ public record ProgramCache(Path folder) {
     Files.writeString(stamp(program), program.moduleAtVersion() + "\n");
   }
 
+  /// Adds an installed program by a hard link, which stays valid in another mount namespace.
+  void link(KubeProgram program, Path installed) throws IOException {
+    Path link = folder.resolve("." + program.name() + ".new");
+    Files.deleteIfExists(link);
+    accept(program, Files.createLink(link, installed.toRealPath()));
+  }
+
   /// Does `work` alone among all processes that use this cache.
   void exclusively(Work work) throws IOException {
     Files.createDirectories(folder);
-    try (FileChannel channel =
-            FileChannel.open(
-                folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock lock = channel.lock()) {
-      if (!lock.isValid()) {
-        throw new IOException(folder + "/.lock: the lock was lost");
+    // A file lock throws instead of waiting when another thread of this process holds it.
+    synchronized (ProgramCache.class) {
+      try (FileChannel channel =
+              FileChannel.open(
+                  folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+          FileLock lock = channel.lock()) {
+        if (!lock.isValid()) {
+          throw new IOException(folder + "/.lock: the lock was lost");
+        }
+        work.run();
       }
-      work.run();
     }
   }
 

@@ -1,6 +1,5 @@
-/// Gets the programs of the control plane: from a cache, else built from their Go modules, else
-/// downloaded. Versions and checksums are pinned here and nowhere else. A program is complete when
-/// its stamp names the module and version that it was made from.
+/// Provides the control plane and test tools at pinned versions: from the user's cache, else from
+/// conda-forge, else built from their Go modules. `conda-install.sh` holds the checksums.
 @NullMarked
 package io.nodewright.sandbox.binaries;
 

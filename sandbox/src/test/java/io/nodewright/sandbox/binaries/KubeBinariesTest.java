@@ -1,141 +1,113 @@
 package io.nodewright.sandbox.binaries;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
-import io.nodewright.sandbox.archive.TarWriter;
+import io.nodewright.sandbox.process.HostPrograms;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Programs that are downloaded from a server on this computer.
 class KubeBinariesTest {
-  private static final KubeProgram ETCD = KubeProgram.ALL.getFirst();
-  private static final KubeProgram API_SERVER = KubeProgram.ALL.get(1);
-  private static final byte[] PROGRAM = "#!/bin/sh\n".getBytes(StandardCharsets.UTF_8);
+  private static final KubeProgram KUBECTL = KubeProgram.ALL.getLast();
 
-  @TempDir private Path temporary = Path.of("");
-  private final Map<String, byte[]> published = new TreeMap<>();
-  private final Map<String, String> pins = new TreeMap<>();
-  private final AtomicInteger requests = new AtomicInteger();
-  private HttpServer server = server();
+  @TempDir private Path home = Path.of("");
 
   @BeforeEach
-  void publish() {
-    String kind = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
-    String etcd = "etcd-v3.6.16-linux-" + kind;
-    published.put(
-        "v3.6.16/" + etcd + ".tar.gz", new TarWriter().program(etcd + "/etcd", PROGRAM).gzipped());
-    published.put("v1.34.4/bin/linux/%s/kube-apiserver".formatted(kind), PROGRAM);
-    published.forEach((path, content) -> pins.put(path, sha256(content)));
-    server.start();
-  }
-
-  @AfterEach
-  void stop() {
-    server.stop(0);
+  void createPathWithoutCondaOrGo() throws IOException {
+    for (String tool : List.of("grep", "uname", "mkdir", "flock", "rm", "tail", "touch")) {
+      script(tool, "exec " + HostPrograms.path(tool) + " \"$@\"");
+    }
   }
 
   @Test
-  void aProgramOfItsOwnIsTakenAsItIs() throws IOException {
-    download().fetch(API_SERVER);
-    assertTrue(cache().has(API_SERVER));
+  @Tag("sandbox")
+  void providesTheRequestedVersion() throws IOException {
+    Path bin =
+        KubeBinaries.of(System.getenv())
+            .withKubernetes(KubernetesVersion.OLDEST)
+            .provide(List.of(KUBECTL));
+
+    Process kubectl = new ProcessBuilder(bin + "/kubectl", "version", "--client").start();
+    String output = new String(kubectl.getInputStream().readAllBytes(), UTF_8);
+    assertTrue(output.contains(KubernetesVersion.OLDEST.gitVersion()), output);
+  }
+
+  @Test
+  void namesTheCommandToRunWhenThereIsNoInstaller() {
+    IOException error = assertThrows(IOException.class, this::provideKubectl);
+
+    assertTrue(error.toString().contains("cannot install kubectl"), error::toString);
+    assertTrue(error.toString().contains("micro.mamba.pm/install.sh"), error::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"micromamba", "mamba", "conda"})
+  void removesAPackageWithTheWrongChecksum(String client) throws IOException {
+    script("uname", "echo Linux x86_64");
+    script(
+        client,
+        """
+        for spec; do :; done
+        mkdir -p "$4/bin" "$4/conda-meta"
+        touch "$4/bin/kubectl" "$0.ran"
+        echo '{"sha256": "00"}' >"$4/conda-meta/${spec//=/-}.json"
+        """);
+
+    assertThrows(IOException.class, this::provideKubectl);
+
+    assertTrue(Files.exists(home.resolve(client + ".ran")));
+    assertFalse(cache().has(KUBECTL));
+    assertFalse(Files.exists(home.resolve("my cache/nodewright/conda/kubernetes-client-1.34.3")));
+  }
+
+  @Test
+  void aCachedProgramNeedsNoInstaller() throws IOException {
+    cache().exclusively(() -> cache().link(KUBECTL, script("kubectl", "true")));
+
+    assertEquals(cache().folder(), provideKubectl());
+    assertFalse(cache().has(KUBECTL.at(KubernetesVersion.OLDEST)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.31", "v1.31", "1.31.4", " v1.31.4 "})
+  void parsesTheUsualSpellingsOfAVersion(String text) {
+    assertEquals(KubernetesVersion.V1_31, KubernetesVersion.parse(text));
+  }
+
+  @Test
+  void anUnknownVersionListsTheChoices() {
     assertEquals(
-        "k8s.io/kubernetes@v1.34.4\n",
-        Files.readString(temporary.resolve(".built/kube-apiserver")));
+        "Kubernetes version \"1.3\" is not available; use one of 1.30, 1.31, 1.32, 1.33, 1.34",
+        assertThrows(IllegalArgumentException.class, () -> KubernetesVersion.parse("1.3"))
+            .getMessage());
   }
 
-  @Test
-  void aProgramInAnArchiveIsTakenOut() throws IOException {
-    download().fetch(ETCD);
-    assertTrue(Files.isExecutable(cache().path(ETCD)));
-  }
-
-  @Test
-  void otherBytesThanThePinnedOnesAreNotTaken() {
-    pins.replaceAll((_, _) -> "00");
-    IOException problem = assertThrows(IOException.class, () -> download().fetch(API_SERVER));
-    assertTrue(String.valueOf(problem.getMessage()).contains("it was not taken"));
-    assertFalse(Files.exists(cache().path(API_SERVER)));
-  }
-
-  @Test
-  void withoutAPinNothingIsAskedFor() {
-    pins.clear();
-    assertThrows(IOException.class, () -> download().fetch(API_SERVER));
-    assertEquals(0, requests.get());
-  }
-
-  @Test
-  void whatIsThereAtItsVersionIsLeftAlone() throws IOException {
-    download().fetch(API_SERVER);
-    int before = requests.get();
-    new KubeBinaries(cache(), release()).provide(java.util.List.of(API_SERVER));
-    assertEquals(before, requests.get());
-  }
-
-  @Test
-  void aProgramOfAnotherVersionIsNotThere() throws IOException {
-    download().fetch(API_SERVER);
-    Files.writeString(temporary.resolve(".built/kube-apiserver"), "k8s.io/kubernetes@v1.33.0\n");
-    assertFalse(cache().has(API_SERVER));
+  private Path provideKubectl() throws IOException {
+    return KubeBinaries.of(Map.of("PATH", home.toString(), "XDG_CACHE_HOME", home + "/my cache"))
+        .provide(List.of(KUBECTL));
   }
 
   private ProgramCache cache() {
-    return new ProgramCache(temporary);
+    return new ProgramCache(
+        home.resolve("my cache/nodewright-kube/" + KubeProgram.KUBERNETES_VERSION));
   }
 
-  private Release release() {
-    String base = "http://127.0.0.1:%d".formatted(server.getAddress().getPort());
-    return new Release(base, base, pins);
-  }
-
-  private Download download() {
-    return new Download(release(), cache());
-  }
-
-  private HttpServer server() {
-    try {
-      HttpServer made =
-          HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-      made.createContext(
-          "/",
-          exchange -> {
-            requests.incrementAndGet();
-            byte[] content =
-                published.getOrDefault(
-                    exchange.getRequestURI().getPath().replaceFirst("^/+", ""), new byte[0]);
-            exchange.sendResponseHeaders(content.length == 0 ? 404 : 200, content.length);
-            exchange.getResponseBody().write(content);
-            exchange.close();
-          });
-      return made;
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private static String sha256(byte[] content) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+  private Path script(String name, String body) throws IOException {
+    Path file = home.resolve(name);
+    Files.writeString(file, "#!" + HostPrograms.path("bash") + "\n" + body);
+    assertTrue(file.toFile().setExecutable(true));
+    return file;
   }
 }

@@ -1,0 +1,52 @@
+package io.nodewright.sandbox.binaries;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.stream.Stream;
+
+/// The supported Kubernetes minor versions, each pinned to one patch release.
+public enum KubernetesVersion {
+  V1_30("1.30.3"),
+  V1_31("1.31.4"),
+  V1_32("1.32.3"),
+  V1_33("1.33.4"),
+  V1_34("1.34.3");
+
+  /// The lowest version that the chart accepts.
+  public static final KubernetesVersion OLDEST = V1_30;
+
+  /// The default version of a sandbox.
+  public static final KubernetesVersion NEWEST = V1_34;
+
+  private final String release;
+
+  KubernetesVersion(String release) {
+    this.release = release;
+  }
+
+  /// Parses a minor version or its pinned release, with or without a leading `v`.
+  ///
+  /// @throws IllegalArgumentException for any other text; the message lists the choices
+  public static KubernetesVersion parse(String text) {
+    String wanted = text.strip().replaceFirst("^v", "");
+    for (KubernetesVersion version : values()) {
+      if (wanted.equals(version.release) || wanted.equals(version.toString())) {
+        return version;
+      }
+    }
+    throw new IllegalArgumentException(
+        "Kubernetes version \"%s\" is not available; use one of %s"
+            .formatted(text, Stream.of(values()).map(String::valueOf).collect(joining(", "))));
+  }
+
+  /// The version that the API server reports, such as `v1.34.3`.
+  public String gitVersion() {
+    return "v" + release;
+  }
+
+  /// The minor version, such as `1.34`.
+  @Override
+  public String toString() {
+    return release.substring(0, release.lastIndexOf('.'));
+  }
+}
