@@ -64,6 +64,7 @@ train() {
   done
   KUBECONFIG=$folder/kubeconfig "$home/runtime/bin/java" -Xlog:disable -Xlog:all=off \
     -XX:AOTCacheOutput="$home/lib/kubectl-nodewright.aot" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms96m -Xmn64m -Xmx192m \
+    -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
     -XX:-UsePerfData --enable-native-access=ALL-UNNAMED -cp "$jar" io.nodewright.cli.StartTraining \
     version --client-only ';' --help ';' node status ';' node list --nodewright tune -o json ';' \
     package status grub --nodewright tune -o yaml ';' version -n nodewright ';' explain tune ';' __complete node st ';' \

@@ -35,8 +35,13 @@ public record Program(
           "io.nodewright.operator.OperatorMain",
           List.of(
               "-XX:+UseSerialGC",
-              // Contract 08 §14: of the container's limit; the rest is classes, code and threads.
-              "-XX:MaxRAMPercentage=65",
+              // Classes, compiled code and threads need the other half of the default 512 MiB
+              // limit.
+              "-XX:MaxRAMPercentage=50",
+              "-XX:+UseCompactObjectHeaders",
+              // C2 needs much more native memory while it compiles.
+              "-XX:TieredStopAtLevel=1",
+              "-XX:TrimNativeHeapInterval=30000",
               "-XX:+ExitOnOutOfMemoryError",
               "-XX:-UsePerfData",
               "--enable-native-access=ALL-UNNAMED"),

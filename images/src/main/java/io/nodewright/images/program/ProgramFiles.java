@@ -27,6 +27,11 @@ public record ProgramFiles(Program program, Path root) {
   /// Where the start cache is in an image.
   public static final String CACHE = "opt/nodewright/cache";
 
+  /// Keeps machine code out of the AOT cache. JDK 25 loads it without checking CPU features, and
+  /// can crash on a CPU older than the builder's.
+  private static final List<String> PORTABLE_CACHE =
+      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
+
   private static final String OWN_GROUP = "io/nodewright/";
 
   /// Links a Java that has what the program needs, for computers like this one.
@@ -106,6 +111,7 @@ public record ProgramFiles(Program program, Path root) {
     List<String> java = new ArrayList<>(List.of(root.resolve(JAVA + "/bin/java").toString()));
     java.add("-XX:AOTCacheOutput=" + target);
     java.addAll(program.flags());
+    java.addAll(PORTABLE_CACHE);
     java.addAll(List.of("-cp", classPath(root + "/"), program.mainClass()));
     program.training().run(java);
     if (!Files.isRegularFile(target)) {
@@ -116,6 +122,7 @@ public record ProgramFiles(Program program, Path root) {
 
   private String argumentFile() throws IOException {
     List<String> lines = new ArrayList<>(program.flags());
+    lines.addAll(PORTABLE_CACHE);
     lines.add("-cp");
     lines.add(classPath("/"));
     lines.add(program.mainClass());
