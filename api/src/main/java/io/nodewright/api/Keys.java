@@ -192,9 +192,13 @@ public final class Keys {
     return REBOOTED + nodeWright;
   }
 
-  /// Annotation of a Node: it was tainted as new with that taint.
+  /// Annotation of a Node: it was tainted as new with that taint. A taint key that does not fit
+  /// into an annotation name, because of its prefix or length, is shortened and hashed.
   public static String autoTaint(String taintKey) {
-    return PREFIX + "autoTaint_" + taintKey;
+    String marker = "autoTaint_";
+    int room = 63 - marker.length();
+    boolean fits = taintKey.length() <= room && !taintKey.contains("/");
+    return PREFIX + marker + (fits ? taintKey : Names.hashed(room, taintKey));
   }
 
   /// Type of a Node's condition: not complete yet.

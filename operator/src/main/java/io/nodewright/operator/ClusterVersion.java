@@ -21,24 +21,20 @@ final class ClusterVersion {
       int minor = Integer.parseInt(version.getMinor().replaceAll("\\D.*", ""));
       String lost = lostBelow(minor);
       if ("1".equals(version.getMajor()) && !lost.isEmpty()) {
-        LOG.warn("Kubernetes 1.{} lacks what later versions have: {}", minor, lost);
+        LOG.warn("Kubernetes 1.{} has known limitations: {}", minor, lost);
       }
     } catch (KubernetesClientException | NumberFormatException e) {
-      LOG.atDebug().setCause(e).log("the version of the cluster is not known");
+      LOG.atDebug().setCause(e).log("failed to read the Kubernetes version");
     }
   }
 
   /// What is lost on Kubernetes 1.`minor`; losses accumulate.
   static String lostBelow(int minor) {
     StringBuilder lost = new StringBuilder();
-    add(
-        lost,
-        minor,
-        COMPLETE,
-        "a Job that cannot end on an unreachable node is not reported early");
+    add(lost, minor, COMPLETE, "a Job stuck on an unreachable node is reported late");
     add(lost, minor, 29, "two attempts may write the host directory at once");
     add(lost, minor, 27, "failed attempts pile up");
-    add(lost, minor, 26, "evictions spend the retry budget");
+    add(lost, minor, 26, "evictions count against the backoff limit");
     add(lost, minor, 23, "attempt counts are unreliable");
     add(lost, minor, 22, "finished Jobs are not cleaned up");
     add(lost, minor, 21, "a pause cannot stop a running stage");

@@ -27,7 +27,7 @@ public final class OperatorMain {
     try {
       settings = OperatorSettings.from(System.getenv());
     } catch (InvalidSettings e) {
-      log.error("the settings are wrong: {}", String.join(" | ", e.problems()));
+      log.error("invalid configuration: {}", String.join(" | ", e.problems()));
       System.exit(FAILED);
       return;
     }
@@ -51,7 +51,7 @@ public final class OperatorMain {
       process.start();
       log.atInfo().addKeyValue("ms", millisSinceStart()).log("ready");
     } catch (IOException e) {
-      log.atError().setCause(e).log("the operator cannot start");
+      log.atError().setCause(e).log("failed to start the operator");
       exitCode.set(FAILED);
       System.exit(FAILED);
     }

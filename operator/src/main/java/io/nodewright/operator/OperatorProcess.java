@@ -1,9 +1,7 @@
 package io.nodewright.operator;
 
-import io.fabric8.kubernetes.client.Client;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.nodewright.api.seen.WatchedPods;
 import io.nodewright.operator.act.ActionPerformer;
 import io.nodewright.operator.act.ActionRunner;
@@ -57,7 +55,6 @@ import org.slf4j.LoggerFactory;
 /// All parts of one running operator, wired together.
 final class OperatorProcess {
 
-  private static final Duration PASS_BOUND = Duration.ofMinutes(10);
   private static final Duration STOP_BOUND = Duration.ofSeconds(5);
 
   /// How long requests for admission are still answered after we were told to stop.
@@ -71,13 +68,13 @@ final class OperatorProcess {
   private final OperatorSettings settings;
   private final KubernetesClient client;
   private final Caches caches;
-  private final Client probing;
+  private final KubernetesClient probing;
   private final RequestCounter requests = new RequestCounter();
   private final OperatorMetrics metrics;
   private final WriteFence fence;
   private final FirstLook firstLook;
-  private final Wakes wakes = Wakes.standard();
-  private final Watchdog watchdog = new Watchdog(System::nanoTime, PASS_BOUND);
+  private final Wakes wakes;
+  private final Watchdog watchdog;
   private final Informers informers;
   private final WatchedPods pods;
   private final EventWriter events;
@@ -92,15 +89,12 @@ final class OperatorProcess {
   OperatorProcess(OperatorSettings settings) {
     this.settings = settings;
     String instance = instance();
+    watchdog = new Watchdog(System::nanoTime, settings.stallTimeout());
+    wakes = Wakes.standard(watchdog);
     client = Connection.open(requests);
     Looks looks = new Looks(Delays.onVirtualThreads(), wakes::wakeAll);
     caches = new Caches(wakes, new LostObjects(client, settings.namespace(), looks, this::caches));
-    probing =
-        client.newClient(
-            new RequestConfigBuilder()
-                .withRequestTimeout((int) PROBE_TIMEOUT.toMillis())
-                .withRequestRetryBackoffLimit(0)
-                .build());
+    probing = Connection.withTimeout(client, PROBE_TIMEOUT);
     fence =
         settings.leaderElection()
             ? WriteFence.closed(System::nanoTime, Leadership.RENEW_DEADLINE)
@@ -140,7 +134,7 @@ final class OperatorProcess {
     metrics.watchQueue("passes", wakes::waiting);
     metrics.watchQueue("writes", runner::running);
     metrics.watchQueue("events", events::waiting);
-    leading = leading(writes, instance);
+    leading = leading(instance);
   }
 
   /// Starts everything; returns when all that there is was seen.
@@ -220,13 +214,14 @@ final class OperatorProcess {
     return serving == null || (serving.ready() && !stopping.get());
   }
 
-  private Leading leading(FencedClient writes, String instance) {
+  private Leading leading(String instance) {
     return settings.leaderElection()
         ? new Leadership(
-            writes.forRead(),
+            client,
             settings.namespace(),
             instance + "_" + UUID.randomUUID(),
             fence,
+            watchdog::healthy,
             this::leadingBegins)
         : Leading.alone(this::leadingBegins);
   }
@@ -247,7 +242,7 @@ final class OperatorProcess {
   private void serveProbes() throws IOException {
     new Probes(
         settings.probes(),
-        new TreeMap<>(Map.of("pass", watchdog::quiet)),
+        new TreeMap<>(Map.of("pass", watchdog::healthy)),
         new TreeMap<>(
             Map.of(
                 "api-server",
@@ -263,7 +258,7 @@ final class OperatorProcess {
       case Listen.Nowhere _ -> {}
       case Listen.At at -> {
         metrics.watchJvm();
-        new MetricsServer(at, metrics, probing.adapt(KubernetesClient.class));
+        new MetricsServer(at, metrics, probing);
       }
     }
   }

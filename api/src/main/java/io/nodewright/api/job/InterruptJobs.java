@@ -102,6 +102,9 @@ public final class InterruptJobs {
     if (!settings.imagePullSecret().isEmpty()) {
       pod.addNewImagePullSecret(settings.imagePullSecret());
     }
+    if (!settings.priorityClassName().isEmpty()) {
+      pod.withPriorityClassName(settings.priorityClassName());
+    }
     return pod.build();
   }
 

@@ -12,6 +12,8 @@ import io.nodewright.engine.rollout.Taint;
 /// @param interruptMemory memory of an interrupt's container, a quantity as written
 /// @param runtimeRequiredTaint the configured taint
 /// @param legacyEnabled whether the older group's taint is tolerated too
+/// @param priorityClassName PriorityClass of stage and interrupt pods; empty for none
+/// @param pullPolicy pull policy of the package and agent images in stage pods
 public record JobSettings(
     String namespace,
     String agentImage,
@@ -20,4 +22,30 @@ public record JobSettings(
     String imagePullSecret,
     String interruptMemory,
     Taint runtimeRequiredTaint,
-    boolean legacyEnabled) {}
+    boolean legacyEnabled,
+    String priorityClassName,
+    String pullPolicy) {
+
+  /// Settings with no PriorityClass and the pull policy `Always`.
+  public JobSettings(
+      String namespace,
+      String agentImage,
+      String copyDirRoot,
+      String agentLogRoot,
+      String imagePullSecret,
+      String interruptMemory,
+      Taint runtimeRequiredTaint,
+      boolean legacyEnabled) {
+    this(
+        namespace,
+        agentImage,
+        copyDirRoot,
+        agentLogRoot,
+        imagePullSecret,
+        interruptMemory,
+        runtimeRequiredTaint,
+        legacyEnabled,
+        "",
+        "Always");
+  }
+}

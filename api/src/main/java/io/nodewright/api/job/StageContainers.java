@@ -78,13 +78,13 @@ final class StageContainers {
         .build();
   }
 
-  private static ContainerBuilder privileged(
+  private ContainerBuilder privileged(
       String name, String image, PackageSpec spec, List<VolumeMount> mounts) {
     ContainerBuilder container =
         new ContainerBuilder()
             .withName(name)
             .withImage(image)
-            .withImagePullPolicy("Always")
+            .withImagePullPolicy(settings.pullPolicy())
             .withNewSecurityContext()
             .withPrivileged(true)
             .endSecurityContext()

@@ -106,6 +106,9 @@ public final class StageJobs {
     if (!settings.imagePullSecret().isEmpty()) {
       pod.addNewImagePullSecret(settings.imagePullSecret());
     }
+    if (!settings.priorityClassName().isEmpty()) {
+      pod.withPriorityClassName(settings.priorityClassName());
+    }
     return pod.build();
   }
 

@@ -132,7 +132,8 @@ public final class ActionRunner {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       // A bug of ours: it stays with this place, and is tried again like a refusal.
-      log(LOG.atError().setCause(e), place, nodeWright).log("an action failed by a bug");
+      log(LOG.atError().setCause(e), place, nodeWright)
+          .log("action failed with an internal error; retrying with back-off");
       coolDown(place);
     } finally {
       finished(place, nodeWright, wake);
@@ -148,7 +149,7 @@ public final class ActionRunner {
       case ListRun.Ending.Held(Action action, String why) -> {
         log(LOG.atDebug(), place, nodeWright)
             .addKeyValue("error", why)
-            .log("{} is held", action.getClass().getSimpleName());
+            .log("{} was deferred", action.getClass().getSimpleName());
         yield forget(place);
       }
       case ListRun.Ending.Failed(Action action, Failure failure) -> {

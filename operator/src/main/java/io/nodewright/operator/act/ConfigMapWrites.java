@@ -134,8 +134,10 @@ final class ConfigMapWrites {
       }
       case OUR_PREDECESSORS -> {
         caches.configMaps().answered(found);
-        refusals.refused(claim, Refusal.Kind.REJECTED, object, "an earlier one is still there");
-        yield new Outcome.Ended("a ConfigMap of an earlier NodeWright of that name is still there");
+        refusals.refused(
+            claim, Refusal.Kind.REJECTED, object, "the previous one has not been deleted yet");
+        yield new Outcome.Ended(
+            "a ConfigMap from a deleted NodeWright with the same name still exists");
       }
       case NOBODYS -> nobodys(owner, found, claim, object);
       case FOREIGN -> taken(claim, object);

@@ -22,7 +22,7 @@ final class DroppedFields {
       LOG.atWarn()
           .addKeyValue("job", sent.getMetadata().getName())
           .log(
-              "the API server does not keep {}; update the cluster to Kubernetes 1.31 or later",
+              "the API server dropped {}; upgrade the cluster to Kubernetes 1.31 or later",
               String.join(" and ", dropped));
     }
   }
@@ -31,11 +31,11 @@ final class DroppedFields {
     List<String> dropped = new ArrayList<>();
     if (sent.getSpec().getPodReplacementPolicy() != null
         && stored.getSpec().getPodReplacementPolicy() == null) {
-      dropped.add("podReplacementPolicy (two attempts may write a host at once)");
+      dropped.add("podReplacementPolicy (two attempts may run on a host at once)");
     }
     if (sent.getSpec().getPodFailurePolicy() != null
         && stored.getSpec().getPodFailurePolicy() == null) {
-      dropped.add("podFailurePolicy (evictions spend the retry budget)");
+      dropped.add("podFailurePolicy (evictions count against the backoff limit)");
     }
     if (stored.getSpec().getSuspend() == null) { // one that knows it fills it in
       dropped.add("suspend (a pause cannot stop a running stage)");

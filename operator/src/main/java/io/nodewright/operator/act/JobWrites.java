@@ -161,7 +161,7 @@ final class JobWrites {
     }
     if (claim == Owner.Claim.OUR_PREDECESSORS && recognised) {
       caches.jobs().answered(found);
-      return new Outcome.Ended("a Job of an earlier NodeWright of that name is still there");
+      return new Outcome.Ended("a Job from a deleted NodeWright with the same name still exists");
     }
     String message = "the name belongs to another owner";
     refusals.refused(key, Refusal.Kind.NAME_TAKEN, object(wanted), message);

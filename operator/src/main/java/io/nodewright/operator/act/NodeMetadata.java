@@ -48,11 +48,11 @@ final class NodeMetadata {
   Outcome write(Action.WriteNodeMetadata action, ListMemory memory) {
     Optional<Node> node = memory.node().or(() -> read(action));
     if (node.isEmpty() || !node.get().getMetadata().getUid().equals(action.nodeUid())) {
-      return new Outcome.Ended("the node is gone");
+      return new Outcome.Ended("the node was deleted");
     }
     if (memory.node().isEmpty()
         && !SeenRecords.same(node.get(), action.seen(), action.owner().name())) {
-      return new Outcome.Ended("the node's record is not the one that was decided on");
+      return new Outcome.Ended("the node's state annotation was modified concurrently");
     }
     ConfigMap wanted = builder.ofNode(action.owner(), node.get(), action.packages());
     Optional<MetadataView> known = caches.metadata().view(wanted.getMetadata().getName());

@@ -106,12 +106,12 @@ final class NodeWrites {
     Node now = client.forRead().nodes().withName(seen.name()).get();
     if (now == null) {
       caches.nodes().answeredGone(seen.name(), seen.uid());
-      throw new KubernetesClientException("the node is gone", 404, null);
+      throw new KubernetesClientException("the node was deleted", 404, null);
     }
     caches.nodes().answered(now);
     NodeView view = views.of(now);
     if (!view.standsAs(seen, nodeWright)) {
-      throw new KubernetesClientException("the node has changed since", 409, null);
+      throw new KubernetesClientException("the node was modified concurrently", 409, null);
     }
     return new Action.PatchNode(view, nodeWright, decided.edits());
   }
@@ -140,7 +140,7 @@ final class NodeWrites {
     }
     return there.isEmpty()
         ? Outcome.UNCHANGED
-        : new Outcome.Ended("nodes were not seen, and are there: " + Texts.some(there));
+        : new Outcome.Ended("nodes missing from the cache: " + Texts.some(there));
   }
 
   /// Looks whether the node still is as it was decided on.
@@ -150,7 +150,7 @@ final class NodeWrites {
     caches.nodes().reread(seen.name(), seen.uid(), now);
     return now != null && views.of(now).standsAs(seen, confirm.nodeWright())
         ? Outcome.UNCHANGED
-        : new Outcome.Ended("the node has changed since");
+        : new Outcome.Ended("the node was modified concurrently");
   }
 
   void reread(NodeView seen) {

@@ -1,7 +1,6 @@
 package io.nodewright.operator.act;
 
 import io.fabric8.kubernetes.api.model.KubernetesResource;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.pod.Evictions;
 import io.nodewright.api.pod.PodViews;
@@ -58,7 +57,7 @@ final class PodWrites {
             .toList();
     return pods.sawAll(confirm.node(), confirm.podsSeen(), listed)
         ? Outcome.UNCHANGED
-        : new Outcome.Ended("pods of node %s were not seen".formatted(confirm.node()));
+        : new Outcome.Ended("the pod cache for node %s is stale".formatted(confirm.node()));
   }
 
   Outcome evict(Action.EvictPod evict) {
@@ -81,13 +80,12 @@ final class PodWrites {
   private record Call(PodRef pod, NodeView node, NodeWrightView nodeWright) {}
 
   private Outcome send(Call call, String method, String below, KubernetesResource body) {
-    KubernetesClient writing = client.forWrite();
     PodRef pod = call.pod();
     try {
-      writing.raw(
-          "/api/v1/namespaces/%s/pods/%s%s".formatted(pod.namespace(), pod.name(), below),
+      client.send(
           method,
-          writing.getKubernetesSerialization().asJson(body));
+          "/api/v1/namespaces/%s/pods/%s%s".formatted(pod.namespace(), pod.name(), below),
+          body);
       pods.goes(pod);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
@@ -110,7 +108,7 @@ final class PodWrites {
         .addKeyValue("nodewright", call.nodeWright().name())
         .addKeyValue("node", call.node().name())
         .addKeyValue("error", message)
-        .log("evicting {} failed", call.pod().shown());
+        .log("failed to evict {}", call.pod().shown());
     events.record(
         new Action.Event(
             new Action.Subject.OfNode(call.node().name(), call.node().uid()),

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -19,7 +20,9 @@ public final class Refusals {
 
   private final Clock clock;
   private final Consumer<Refusal> news;
-  private final Map<JobKey, Refusal> refusals = new HashMap<>();
+
+  /// Needs no lock: only one action sequence at a time writes a given key.
+  private final Map<JobKey, Refusal> refusals = new ConcurrentHashMap<>();
 
   /// @param clock of the pass
   /// @param news told of each refusal when it is met first
@@ -29,7 +32,7 @@ public final class Refusals {
   }
 
   /// What is remembered of creates whose node and NodeWright still are; the rest is forgotten.
-  public synchronized Map<JobKey, Refusal> current(Predicate<JobKey> stillThere) {
+  public Map<JobKey, Refusal> current(Predicate<JobKey> stillThere) {
     refusals.keySet().removeIf(stillThere.negate());
     return new HashMap<>(refusals);
   }
@@ -37,7 +40,7 @@ public final class Refusals {
   /// Remembers a refusal; the pause doubles while the same create is refused again.
   ///
   /// @param object kind and name of what was to be created
-  synchronized void refused(JobKey key, Refusal.Kind kind, String object, String message) {
+  void refused(JobKey key, Refusal.Kind kind, String object, String message) {
     Instant now = clock.instant();
     Refusal before = refusals.get(key);
     Instant since = before == null || before.kind() != kind ? now : before.since();
@@ -50,7 +53,7 @@ public final class Refusals {
   }
 
   /// Forgets a refusal: the create succeeded.
-  synchronized void granted(JobKey key) {
+  void granted(JobKey key) {
     refusals.remove(key);
   }
 

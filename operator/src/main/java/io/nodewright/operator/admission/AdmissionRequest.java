@@ -24,12 +24,12 @@ record AdmissionRequest(
     try {
       review = JSON.readTree(body);
     } catch (JacksonException e) {
-      throw new IllegalArgumentException("no JSON: " + e.getOriginalMessage(), e);
+      throw new IllegalArgumentException("invalid JSON: " + e.getOriginalMessage(), e);
     }
     JsonNode request = review.path("request");
     String uid = request.path("uid").asString("");
     if (!"admission.k8s.io/v1".equals(review.path("apiVersion").asString("")) || uid.isEmpty()) {
-      throw new IllegalArgumentException("no AdmissionReview of admission.k8s.io/v1");
+      throw new IllegalArgumentException("expected an admission.k8s.io/v1 AdmissionReview");
     }
     return new AdmissionRequest(
         uid,

@@ -74,7 +74,7 @@ final class AdmissionServer implements AutoCloseable {
   private static void serveNothing(HttpExchange exchange) throws IOException {
     try (exchange) {
       exchange.getRequestBody().readNBytes(LONGEST + 1);
-      send(exchange, 404, "nothing is judged here");
+      send(exchange, 404, "no webhook at this path");
     }
   }
 
@@ -84,12 +84,12 @@ final class AdmissionServer implements AutoCloseable {
         exchange.getResponseHeaders().set("Connection", "close");
       }
       if (!exchange.getRequestMethod().equals("POST")) {
-        send(exchange, 405, "only POST");
+        send(exchange, 405, "method not allowed; use POST");
         return;
       }
       byte[] body = exchange.getRequestBody().readNBytes(LONGEST + 1);
       if (body.length > LONGEST) {
-        send(exchange, 413, "too large");
+        send(exchange, 413, "request body too large");
         return;
       }
       AdmissionRequest request;
@@ -113,8 +113,8 @@ final class AdmissionServer implements AutoCloseable {
           .addKeyValue("path", exchange.getRequestURI().getPath())
           .addKeyValue("object", request.name())
           .setCause(e)
-          .log("a write cannot be judged");
-      send(exchange, 500, "the write cannot be judged: " + e.getMessage());
+          .log("admission review failed");
+      send(exchange, 500, "admission review failed: " + e.getMessage());
       return;
     }
     exchange.getResponseHeaders().set("Content-Type", "application/json");

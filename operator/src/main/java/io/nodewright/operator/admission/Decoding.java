@@ -20,7 +20,7 @@ final class Decoding {
     try {
       T read = CLIENT.unmarshal(object.toString(), kind);
       if (read == null) {
-        throw new Undecodable("there is no object");
+        throw new Undecodable("the request contains no object");
       }
       return read;
     } catch (RuntimeException e) {

@@ -31,7 +31,7 @@ public record Failure(Kind kind, String message, Duration retryAfter) {
 
   /// What a closed fence answers.
   public static final Failure NOT_LEADING =
-      new Failure(Kind.NOT_LEADING, "not leading", Duration.ZERO);
+      new Failure(Kind.NOT_LEADING, "not the leader", Duration.ZERO);
 
   private static final int UNPROCESSABLE = 422;
   private static final String BY_WEBHOOK = "admission webhook";

@@ -112,7 +112,7 @@ public final class CertificateKeeper implements AutoCloseable {
         pause = failed(e);
       } catch (RuntimeException e) {
         // Ours, or the library's: what is served goes on, and so do we.
-        LOG.atError().setCause(e).log("certificates cannot be looked after");
+        LOG.atError().setCause(e).log("failed to reconcile the webhook certificate");
         pause = AFTER_A_FAILURE;
       }
       try {
@@ -156,9 +156,9 @@ public final class CertificateKeeper implements AutoCloseable {
     ServingCertificate readable = stored == null ? null : readable(stored);
     NextStep step =
         stored == null
-            ? new NextStep.Mint("there is none")
+            ? new NextStep.Mint("none exists yet")
             : readable == null
-                ? new NextStep.Mint("what is stored cannot be served")
+                ? new NextStep.Mint("the stored one is invalid")
                 : NextStep.of(
                     readable,
                     CertificateSecret.service(stored),
@@ -170,10 +170,10 @@ public final class CertificateKeeper implements AutoCloseable {
       case NextStep.Keep _ -> stored;
       case NextStep.Mint(String why) ->
           seen.mayMint() && !abandoned(seen)
-              ? written(stored, minted(seen, now), "new certificate: " + why)
+              ? written(stored, minted(seen, now), "issued a new webhook certificate: " + why)
               : stored;
       case NextStep.EndOverlap(ServingCertificate stays) ->
-          written(stored, stays, "the older authority is no longer trusted");
+          written(stored, stays, "removed the previous CA from the bundle");
     };
   }
 
@@ -235,7 +235,7 @@ public final class CertificateKeeper implements AutoCloseable {
     try {
       return CertificateSecret.read(stored);
     } catch (UnusableCertificate e) {
-      tell("the Secret " + identity.secret() + " cannot be served: " + e.getMessage());
+      tell("the Secret " + identity.secret() + " has no usable certificate: " + e.getMessage());
       return null;
     }
   }
@@ -244,7 +244,7 @@ public final class CertificateKeeper implements AutoCloseable {
     if (e.getCode() == CONFLICT) {
       return AFTER_A_CONFLICT; // another replica was first
     }
-    tell("certificates cannot be looked after: " + e.getMessage());
+    tell("failed to reconcile the webhook certificate: " + e.getMessage());
     return times.lookAgain().compareTo(AFTER_A_FAILURE) < 0 ? times.lookAgain() : AFTER_A_FAILURE;
   }
 

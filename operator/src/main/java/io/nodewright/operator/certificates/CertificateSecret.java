@@ -28,13 +28,13 @@ final class CertificateSecret {
     Map<String, String> data = Absent.map(stored.getData());
     List<X509Certificate> chain = new ArrayList<>(Pem.certificates(bytes(data, CHAIN)));
     if (chain.isEmpty()) {
-      throw new UnusableCertificate("no " + CHAIN);
+      throw new UnusableCertificate(CHAIN + " is missing");
     }
     ServingCertificate read =
         new ServingCertificate(
             Pem.certificates(bytes(data, AUTHORITIES)), chain, Pem.key(bytes(data, KEY)));
     if (!KeyPairs.belong(read.leaf().getPublicKey(), read.key())) {
-      throw new UnusableCertificate(KEY + " is not the key of " + CHAIN);
+      throw new UnusableCertificate(KEY + " does not match " + CHAIN);
     }
     return read;
   }

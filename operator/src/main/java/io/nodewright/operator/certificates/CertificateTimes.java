@@ -26,7 +26,7 @@ public record CertificateTimes(
   public CertificateTimes {
     if (settle.compareTo(overlap) >= 0 || overlap.multipliedBy(3).compareTo(life) >= 0) {
       throw new IllegalArgumentException(
-          "settle %s < overlap %s < a third of the life %s does not hold"
+          "expected settle time %s < overlap %s < a third of the lifetime %s"
               .formatted(settle, overlap, life));
     }
   }

@@ -75,7 +75,7 @@ final class Minting {
           List.of(signed(leaf, issuerKeys)),
           keys.getPrivate());
     } catch (CertIOException e) {
-      throw new IllegalStateException("a certificate cannot be built", e);
+      throw new IllegalStateException("failed to build a certificate", e);
     }
   }
 
@@ -98,7 +98,7 @@ final class Minting {
                   new GeneralNames(new GeneralName(GeneralName.dNSName, name)));
       return new ServingCertificate(List.of(), List.of(signed(leaf, keys)), keys.getPrivate());
     } catch (CertIOException e) {
-      throw new IllegalStateException("a certificate cannot be built", e);
+      throw new IllegalStateException("failed to build a certificate", e);
     }
   }
 
@@ -120,7 +120,7 @@ final class Minting {
               certificate.build(
                   new JcaContentSignerBuilder("SHA256withECDSA").build(by.getPrivate())));
     } catch (OperatorCreationException | GeneralSecurityException e) {
-      throw new IllegalStateException("a certificate cannot be signed", e);
+      throw new IllegalStateException("failed to sign a certificate", e);
     }
   }
 
@@ -138,7 +138,7 @@ final class Minting {
       generator.initialize(new ECGenParameterSpec("secp256r1"));
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("no P-256 keys on this JVM", e);
+      throw new IllegalStateException("this JVM does not support P-256 keys", e);
     }
   }
 }

@@ -33,19 +33,19 @@ sealed interface NextStep {
       CertificateTimes times,
       Instant now) {
     if (!madeFor.equals(service)) {
-      return new Mint("made for the Service \"" + madeFor + "\"");
+      return new Mint("the current one was issued for Service \"" + madeFor + "\"");
     }
     if (!stored.names().containsAll(names)) {
-      return new Mint("names are missing");
+      return new Mint("the current one lacks required DNS names");
     }
     if (!stored.validAt(now)) {
       return new Mint("expired");
     }
     if (!stored.vouchedForBy(stored.authorities(), now)) {
-      return new Mint("its authority is missing");
+      return new Mint("the CA certificate is missing");
     }
     if (now.isAfter(stored.expiry().minus(times.renewal()))) {
-      return new Mint("less than a third of its life is left");
+      return new Mint("less than a third of its lifetime remains");
     }
     Instant minted = stored.expiry().minus(times.life());
     if (stored.authorities().size() > 1 && now.isAfter(minted.plus(times.overlap()))) {

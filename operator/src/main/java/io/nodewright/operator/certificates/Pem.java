@@ -38,7 +38,7 @@ final class Pem {
           .map(X509Certificate.class::cast)
           .toList();
     } catch (GeneralSecurityException e) {
-      throw new UnusableCertificate("no certificates: " + e.getMessage());
+      throw new UnusableCertificate("invalid certificate: " + e.getMessage());
     }
   }
 
@@ -59,7 +59,7 @@ final class Pem {
       }
       throw new UnusableCertificate("no private key");
     } catch (IOException e) {
-      throw new UnusableCertificate("no private key: " + e.getMessage());
+      throw new UnusableCertificate("invalid private key: " + e.getMessage());
     }
   }
 
@@ -70,7 +70,7 @@ final class Pem {
       try {
         text.append(of("CERTIFICATE", each.getEncoded()));
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("a certificate that was read cannot be written", e);
+        throw new IllegalStateException("failed to encode a certificate", e);
       }
     }
     return text.toString();

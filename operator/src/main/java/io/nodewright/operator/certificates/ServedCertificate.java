@@ -53,7 +53,7 @@ public final class ServedCertificate {
       context.init(new KeyManager[] {new Keys()}, null, new SecureRandom());
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("no TLS on this JVM", e);
+      throw new IllegalStateException("this JVM does not support TLS", e);
     }
   }
 

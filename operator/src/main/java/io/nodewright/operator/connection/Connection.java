@@ -4,9 +4,13 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.impl.BaseClient;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.nodewright.operator.settings.OperatorSettings;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /// The operator's client of the API server.
 public final class Connection {
@@ -14,18 +18,56 @@ public final class Connection {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
+  /// Longer than the minute between the API server's bookmarks, which keep most watches open.
+  private static final Duration WATCH_IDLE_TIMEOUT = Duration.ofSeconds(75);
+
   private Connection() {}
 
   /// A client for the cluster that this process runs in, or that `KUBECONFIG` names.
   ///
   /// @param requests told of each request
   public static KubernetesClient open(Interceptor requests) {
-    return new KubernetesClientBuilder()
-        .withConfig(config())
-        .withKubernetesSerialization(new LeanJson())
-        .withHttpClientFactory(new QuickCipher())
+    return builder(config(), WATCH_IDLE_TIMEOUT)
         .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("metrics", requests))
         .build();
+  }
+
+  /// A client builder with the operator's serialization and transport.
+  ///
+  /// @param watchIdleTimeout how long a watch may be silent before it is reopened
+  public static KubernetesClientBuilder builder(Config config, Duration watchIdleTimeout) {
+    return new KubernetesClientBuilder()
+        .withConfig(config)
+        .withKubernetesSerialization(new LeanJson())
+        .withHttpClientFactory(new Transport.ClientFactory(watchIdleTimeout));
+  }
+
+  /// A client that shares the connections of `base`, has its own timeout and never retries.
+  public static KubernetesClient withTimeout(KubernetesClient base, Duration timeout) {
+    return derive(base, timeout, base.getHttpClient().newBuilder());
+  }
+
+  /// Like [#withTimeout], and aborts its requests as soon as `allowed` returns false.
+  ///
+  /// @param base a client from [#open] or [#builder]; other clients cannot abort requests
+  public static KubernetesClient guarded(
+      KubernetesClient base, Duration timeout, BooleanSupplier allowed) {
+    return derive(base, timeout, base.getHttpClient().newBuilder().tag(new RequestGuard(allowed)));
+  }
+
+  // Client.newClient(RequestConfig) is not enough: raw() ignores that configuration.
+  private static KubernetesClient derive(
+      KubernetesClient base, Duration timeout, HttpClient.DerivedClientBuilder http) {
+    Config config =
+        new ConfigBuilder(base.getConfiguration())
+            .withRequestTimeout((int) timeout.toMillis())
+            .withRequestRetryBackoffLimit(0)
+            .build();
+    return new KubernetesClientImpl(
+        http.tag(config.getRequestConfig()).build(),
+        config,
+        BaseClient.DEFAULT_EXECUTOR_SUPPLIER,
+        base.getKubernetesSerialization());
   }
 
   private static Config config() {

@@ -6,6 +6,6 @@ public final class FenceClosed extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   FenceClosed() {
-    super("not leading: no write begins", null, false, false);
+    super("write not sent: this replica is not the leader", null, false, false);
   }
 }

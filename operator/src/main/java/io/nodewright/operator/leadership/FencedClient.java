@@ -1,27 +1,29 @@
 package io.nodewright.operator.leadership;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.RequestConfig;
-import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.nodewright.operator.connection.Connection;
 import java.time.Duration;
 
-/// The only client that writes come by: it asks the fence before each.
+/// The client for all of the leader's writes. A write starts only while the fence is open, and is
+/// aborted if the fence closes, which happens 5 s before the lease can pass to another replica.
 public final class FencedClient {
 
-  /// How long a request may take. With the renew deadline before it, this ends before the lease
-  /// does: 10 s and 4 s are less than 15 s.
-  static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
+  /// Outlasts the API server's own 34 s limit on a write, so that slow admission webhooks delay our
+  /// writes without failing them.
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(35);
 
-  private final KubernetesClient client;
-  private final PatchRequest patches;
+  private final KubernetesClient reader;
+  private final KubernetesClient writer;
+  private final ApiRequest requests;
   private final WriteFence fence;
 
-  /// @param client its connections are shared; its time-outs are not
-  /// @param fence asked before each write
+  /// @param client a client from [Connection], whose connections are shared
   public FencedClient(KubernetesClient client, WriteFence fence) {
-    this.client = client.newClient(requestConfig()).adapt(KubernetesClient.class);
-    this.patches = new PatchRequest(this.client, REQUEST_TIMEOUT);
+    this.reader = Connection.withTimeout(client, REQUEST_TIMEOUT);
+    this.writer = Connection.guarded(client, REQUEST_TIMEOUT, fence::isOpen);
+    this.requests = new ApiRequest(writer, REQUEST_TIMEOUT);
     this.fence = fence;
   }
 
@@ -34,7 +36,15 @@ public final class FencedClient {
   ///   with code 0 when it did not
   public <T> T patch(String path, PatchType type, String body, Class<T> kind) {
     checkFence();
-    return patches.send(path, type, body, kind);
+    String response = requests.send("PATCH", path, type.getContentType(), body);
+    return writer.getKubernetesSerialization().unmarshal(response, kind);
+  }
+
+  /// Sends `body` as JSON and returns the decoded response. Throws as [#patch] does.
+  public Object send(String method, String path, Object body) {
+    checkFence();
+    KubernetesSerialization json = writer.getKubernetesSerialization();
+    return json.unmarshal(requests.send(method, path, "application/json", json.asJson(body)));
   }
 
   /// The client, for exactly one write that begins now.
@@ -42,25 +52,17 @@ public final class FencedClient {
   /// @throws FenceClosed when this process does not lead
   public KubernetesClient forWrite() {
     checkFence();
-    return client;
+    return writer;
   }
 
   /// The client, for a read.
   public KubernetesClient forRead() {
-    return client;
+    return reader;
   }
 
   private void checkFence() {
     if (!fence.isOpen()) {
       throw new FenceClosed();
     }
-  }
-
-  /// Short and without tries of the library's own: who acts tries again, and asks the fence again.
-  private static RequestConfig requestConfig() {
-    return new RequestConfigBuilder()
-        .withRequestTimeout((int) REQUEST_TIMEOUT.toMillis())
-        .withRequestRetryBackoffLimit(0)
-        .build();
   }
 }

@@ -1,11 +1,13 @@
 package io.nodewright.operator.leadership;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaderElectionRecord;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.Lock;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ final class FencedLease implements Lock {
   private final Lock lease;
   private final WriteFence fence;
   private final LongSupplier nanoTime;
+  private final BooleanSupplier healthy;
   private final Runnable onOpened;
   private final Consumer<KubernetesClient> release;
   private @Nullable LeaderElectionRecord lastSeen;
@@ -28,12 +31,14 @@ final class FencedLease implements Lock {
       Lock lease,
       WriteFence fence,
       LongSupplier nanoTime,
+      BooleanSupplier healthy,
       Runnable onOpened,
       Consumer<KubernetesClient> release) {
     this.lease = lease;
     this.release = release;
     this.fence = fence;
     this.nanoTime = nanoTime;
+    this.healthy = healthy;
     this.onOpened = onOpened;
   }
 
@@ -52,6 +57,7 @@ final class FencedLease implements Lock {
 
   @Override
   public void create(KubernetesClient client, LeaderElectionRecord wanted) {
+    requireHealthy();
     long askedAt = nanoTime.getAsLong();
     lease.create(client, wanted);
     stored(wanted, askedAt);
@@ -64,6 +70,7 @@ final class FencedLease implements Lock {
       release.accept(client);
       return;
     }
+    requireHealthy();
     long askedAt = nanoTime.getAsLong();
     lease.update(client, wanted);
     stored(wanted, askedAt);
@@ -77,6 +84,12 @@ final class FencedLease implements Lock {
   @Override
   public String describe() {
     return lease.describe();
+  }
+
+  private void requireHealthy() {
+    if (!healthy.getAsBoolean()) {
+      throw new KubernetesClientException("not claiming the lease: the reconcile loop is stalled");
+    }
   }
 
   private void stored(LeaderElectionRecord record, long askedAt) {

@@ -7,12 +7,14 @@ import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfig;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElector;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
+import io.nodewright.operator.connection.Connection;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,9 @@ public final class Leadership implements Leading {
   /// the library would have it: 2 s would be 4.4 s, too long for a hand-over within 3 s.
   public static final Duration RETRY_PERIOD = Duration.ofSeconds(1);
 
+  /// Leaves time for a second attempt before the renew deadline.
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
+
   private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
   private final KubernetesClient client;
@@ -42,24 +47,27 @@ public final class Leadership implements Leading {
   private final Thread thread =
       Thread.ofPlatform().daemon().name("leadership").unstarted(this::compete);
 
-  /// @param client for the lease alone; its requests must be short
+  /// @param client whose connections are shared
   /// @param namespace of the lease
   /// @param identity of this process; another one's is never the same
   /// @param fence opened by each renewal, made with [#RENEW_DEADLINE]
+  /// @param healthy the lease is neither acquired nor renewed while this is false
   /// @param onLeading called when the fence opens after it was closed
   public Leadership(
       KubernetesClient client,
       String namespace,
       String identity,
       WriteFence fence,
+      BooleanSupplier healthy,
       Runnable onLeading) {
-    this.client = client;
+    this.client = Connection.withTimeout(client, REQUEST_TIMEOUT);
     this.fence = fence;
     this.lease =
         new FencedLease(
             new LeaseLock(namespace, LEASE, identity),
             fence,
             System::nanoTime,
+            healthy,
             () -> {
               LOG.info("leading");
               onLeading.run();
@@ -127,7 +135,7 @@ public final class Leadership implements Leading {
             () -> {
               fence.close();
               if (stopped.getCount() > 0) {
-                LOG.warn("lost the lease: no write begins until it is held again");
+                LOG.warn("lost the lease; writes are suspended until it is reacquired");
               }
               onEnded.run();
             },

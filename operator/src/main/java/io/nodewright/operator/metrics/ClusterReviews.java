@@ -37,7 +37,7 @@ final class ClusterReviews implements Reviews {
       // Once for as long as it lasts: a scraper comes back every few seconds.
       (told.getAndSet(true) ? LOG.atDebug() : LOG.atWarn())
           .addKeyValue("error", e.getMessage())
-          .log("whether metrics may be read cannot be asked: nobody may until it can");
+          .log("TokenReview or SubjectAccessReview failed; denying /metrics requests");
       return Access.UNDECIDED;
     }
   }

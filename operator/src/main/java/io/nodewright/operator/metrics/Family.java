@@ -5,12 +5,12 @@ import java.util.List;
 /// The metrics of NodeWrights, all of them gauges (08 §9). Each may have a twin under the older
 /// name.
 enum Family {
-  STATUS("status", "1 for the current status of the NodeWright, 0 for each other one.", "status"),
+  STATUS("status", "1 for the current status of the NodeWright, 0 for the others.", "status"),
   NODE_STATUS("node_status_count", "Nodes by their status for the NodeWright.", "status"),
   NODE_TARGET("node_target_count", "Nodes that the NodeWright selects.", Subject.NODEWRIGHT),
   PACKAGE_STATE(
       "package_state_count",
-      "Nodes by how far the package's current stage is.",
+      "Nodes by the state of the package's current stage.",
       Subject.PACKAGE + " state"),
   PACKAGE_STAGE(
       "package_stage_count", "Nodes by the package's current stage.", Subject.PACKAGE + " stage"),
@@ -21,9 +21,9 @@ enum Family {
   MATCHED("rollout_matched_nodes", "Nodes in the compartment.", Subject.COMPARTMENT),
   CEILING(
       "rollout_ceiling",
-      "Nodes of the compartment that its budget lets be worked on at once.",
+      "Maximum nodes in progress allowed by the compartment's budget.",
       Subject.COMPARTMENT),
-  IN_PROGRESS("rollout_in_progress", "Nodes of the compartment at work.", Subject.COMPARTMENT),
+  IN_PROGRESS("rollout_in_progress", "Nodes in progress in the compartment.", Subject.COMPARTMENT),
   COMPLETED(
       "rollout_completed", "Nodes of the compartment that are complete.", Subject.COMPARTMENT),
   PROGRESS(
@@ -36,11 +36,11 @@ enum Family {
       Subject.COMPARTMENT),
   CONSECUTIVE_FAILURES(
       "rollout_consecutive_failures",
-      "Failed batches of the compartment in a row.",
+      "Consecutive failed batches in the compartment.",
       Subject.COMPARTMENT),
   SHOULD_STOP(
       "rollout_should_stop",
-      "1 when the compartment's rollout has stopped and does not go on by itself.",
+      "1 when the compartment's rollout has stopped and will not resume automatically.",
       Subject.COMPARTMENT);
 
   /// What a series tells of: the labels that name it within its NodeWright, one blank between two.
@@ -80,7 +80,7 @@ enum Family {
 
   /// Says what takes the twin's place.
   String olderHelp() {
-    return "Older name of %s, which replaces it; it goes with the removal release. %s"
+    return "Deprecated alias of %s, to be dropped in the Skyhook removal release. %s"
         .formatted(metric(), help);
   }
 

@@ -72,17 +72,17 @@ public final class MetricsServer implements AutoCloseable {
         return;
       }
       if (!exchange.getRequestMethod().equals("GET")) {
-        send(exchange, 405, "only GET");
+        send(exchange, 405, "method not allowed; use GET");
         return;
       }
       switch (access(exchange)) {
         case GRANTED -> sendMetrics(exchange);
         case UNKNOWN_READER -> {
           exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
-          send(exchange, 401, "a token that the API server knows is needed");
+          send(exchange, 401, "a valid bearer token is required");
         }
-        case DENIED -> send(exchange, 403, "the token may not get " + PATH);
-        case UNDECIDED -> send(exchange, 500, "the API server does not say who may read");
+        case DENIED -> send(exchange, 403, "forbidden: missing RBAC permission to get " + PATH);
+        case UNDECIDED -> send(exchange, 500, "TokenReview or SubjectAccessReview failed");
       }
     }
   }

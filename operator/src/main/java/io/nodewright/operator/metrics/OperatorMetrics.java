@@ -34,7 +34,7 @@ public final class OperatorMetrics {
   private final Histogram passes =
       Histogram.builder()
           .name("operator_pass_duration_seconds")
-          .help("How long passes took.")
+          .help("Duration of reconciles.")
           .classicOnly()
           .classicUpperBounds(PASS_BOUNDS)
           .build();
@@ -57,14 +57,14 @@ public final class OperatorMetrics {
     registry.register(
         GaugeWithCallback.builder()
             .name("workqueue_depth")
-            .help("What waits or is being done: passes of NodeWrights, lists of writes, events.")
+            .help("Queued or running reconciles (passes), action sequences (writes) and events.")
             .labelNames("name")
             .callback(state -> queues.forEach((name, depth) -> state.call(depth.getAsInt(), name)))
             .build());
     registry.register(
         GaugeWithCallback.builder()
             .name("leader_election_master_status")
-            .help("1 while this process leads.")
+            .help("1 while this replica is the leader.")
             .labelNames("name")
             .callback(state -> state.call(leads.getAsBoolean() ? 1 : 0, lease))
             .build());

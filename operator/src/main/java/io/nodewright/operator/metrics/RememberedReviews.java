@@ -70,7 +70,7 @@ final class RememberedReviews implements Reviews {
           .formatHex(
               MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("no SHA-256 on this JVM", e);
+      throw new IllegalStateException("this JVM does not support SHA-256", e);
     }
   }
 }

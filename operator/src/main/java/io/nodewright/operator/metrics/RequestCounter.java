@@ -17,7 +17,8 @@ public final class RequestCounter implements Interceptor {
   private final Counter requests =
       Counter.builder()
           .name("rest_client_requests_total")
-          .help("Requests to the API server by method and status code; <error> without an answer.")
+          .help(
+              "Requests to the API server by method and status code; <error> if there was no response.")
           .labelNames("method", "code")
           .build();
 

@@ -67,21 +67,13 @@ public final class Caches {
     jobs =
         new TrimmedCache<>(
             kind(Job::new, JobViews::of, Caches::ofAll, Doubts::mayVanish),
-            doubting(
-                (change, origin) -> {
-                  jobsByNode.jobChanged(change);
-                  wake.job(change, origin);
-                },
-                doubts::job));
+            jobsByNode::jobChanged,
+            doubting(wake::job, doubts::job));
     attempts =
         new TrimmedCache<>(
             kind(Pod::new, AttemptViews::of, Caches::ofAll, Doubts::mayVanish),
-            doubting(
-                (change, origin) -> {
-                  jobsByNode.attemptChanged(change);
-                  wake.attempt(change, origin);
-                },
-                doubts::attempt));
+            jobsByNode::attemptChanged,
+            doubting(wake::attempt, doubts::attempt));
     configMaps =
         new TrimmedCache<>(
             kind(ConfigMap::new, ConfigMapViews::ofPackage, Caches::ofConfigMaps), wake::configMap);

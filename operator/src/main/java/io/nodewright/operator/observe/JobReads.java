@@ -69,7 +69,7 @@ public final class JobReads {
           .ifPresent(
               pod -> {
                 throw new KubernetesClientException(
-                    "Job %s is gone, and the watch has yet to show its Pod %s"
+                    "Job %s was deleted; waiting for the cache to show its pod %s"
                         .formatted(seen.name(), pod));
               });
     }

@@ -36,7 +36,8 @@ final class PodInformer implements PodWatch {
             ReducedStateItemStore.UID_KEY_STATE, Pod.class, client.getKubernetesSerialization()));
     informer.exceptionHandler((_, _) -> true);
     informer.addEventHandler(new Changes());
-    informer.start().thenRun(news);
+    // Never on this thread: the caller holds a lock.
+    informer.start().thenRunAsync(news, Thread::startVirtualThread);
   }
 
   @Override

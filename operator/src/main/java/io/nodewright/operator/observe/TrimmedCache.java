@@ -10,8 +10,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// @param <V> the view
 public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T> {
 
-  /// Told of each change of a view, in order, while the cache is locked: it must be quick.
+  /// Called after each change, with the cache unlocked. Calls may overlap or arrive out of order.
   ///
   /// @param <V> the view
   public interface Listener<V> {
@@ -39,8 +42,10 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   }
 
   private final ViewKind<T, V> kind;
+  private final Consumer<ViewChange<V>> index;
   private final Listener<V> listener;
-  private final TreeMap<String, Entry<V>> entries = new TreeMap<>();
+  private final Queue<Runnable> notifications = new ConcurrentLinkedQueue<>();
+  private final TreeMap<String, CacheEntry<V>> entries = new TreeMap<>();
   private final Ends ends = new Ends();
 
   /// The views of `entries`, apart: a sorted map is copied in one go.
@@ -51,7 +56,13 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   /// @param kind how its objects are seen
   /// @param listener told of changes
   public TrimmedCache(ViewKind<T, V> kind, Listener<V> listener) {
+    this(kind, _ -> {}, listener);
+  }
+
+  /// @param index a data structure that is updated atomically with the cache; it must call nothing
+  TrimmedCache(ViewKind<T, V> kind, Consumer<ViewChange<V>> index, Listener<V> listener) {
     this.kind = kind;
+    this.index = index;
     this.listener = listener;
   }
 
@@ -67,15 +78,20 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   /// The view of that name.
   public synchronized Optional<V> view(String name) {
-    Entry<V> entry = entries.get(name);
-    return entry == null ? Optional.empty() : Optional.ofNullable(entry.view);
+    CacheEntry<V> entry = entries.get(name);
+    return entry == null ? Optional.empty() : Optional.ofNullable(entry.view());
   }
 
   /// Takes in what a request of this process answered, unless something newer is known.
-  public synchronized void answered(T object) {
+  public void answered(T object) {
+    storeResponse(object);
+    notifyListener();
+  }
+
+  private synchronized void storeResponse(T object) {
     accept(object, Origin.ANSWERED);
-    Entry<V> now = entries.get(object.getMetadata().getName());
-    if (now != null && now.doubted && now.uid.equals(object.getMetadata().getUid())) {
+    CacheEntry<V> now = entries.get(object.getMetadata().getName());
+    if (now != null && now.doubted() && now.uid().equals(object.getMetadata().getUid())) {
       entries.put(object.getMetadata().getName(), now.doubted(false));
     }
   }
@@ -83,25 +99,30 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   /// Takes in that the API server does not know the object.
   ///
   /// @param uid the UID that was asked for; another object of that name stays
-  public synchronized void answeredGone(String name, String uid) {
-    Entry<V> before = entries.get(name);
-    if (before == null || !before.uid.equals(uid)) {
+  public void answeredGone(String name, String uid) {
+    storeNotFound(name, uid);
+    notifyListener();
+  }
+
+  private synchronized void storeNotFound(String name, String uid) {
+    CacheEntry<V> before = entries.get(name);
+    if (before == null || !before.uid().equals(uid)) {
       return;
     }
-    if (before.seen() && !before.doubted) {
+    if (before.seen() && !before.doubted()) {
       // Events on the way may still show the object: it stays gone until the watch says so too.
       entries.put(name, before.gone());
     } else {
       end(name, before.gone());
     }
-    tell(name, before.view, null, Origin.ANSWERED);
+    tell(name, before.view(), null, Origin.ANSWERED);
   }
 
   /// Takes in what a read of one object found.
   ///
   /// @param uid the UID of the object that was known
   /// @param now what is there under that name, null when nothing
-  public synchronized void reread(String name, String uid, @Nullable T now) {
+  public void reread(String name, String uid, @Nullable T now) {
     if (now == null) {
       answeredGone(name, uid);
     } else {
@@ -111,19 +132,24 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   /// Takes in that a list as of that version is complete: what was created before and never listed
   /// nor watched is gone, or looked for where it may not vanish like that.
-  public synchronized void listed(String version) {
+  public void listed(String version) {
+    dropUnlisted(version);
+    notifyListener();
+  }
+
+  private synchronized void dropUnlisted(String version) {
     long listed = number(version);
-    List<Map.Entry<String, Entry<V>>> lost =
+    List<Map.Entry<String, CacheEntry<V>>> lost =
         entries.entrySet().stream()
-            .filter(each -> !each.getValue().seen() && each.getValue().version <= listed)
+            .filter(each -> !each.getValue().seen() && each.getValue().version() <= listed)
             .map(each -> Map.entry(each.getKey(), each.getValue()))
             .toList();
     lost.forEach(each -> notShown(each.getKey(), each.getValue()));
   }
 
-  private void end(String name, Entry<V> last) {
+  private void end(String name, CacheEntry<V> last) {
     entries.remove(name);
-    ends.ended(name, last.uid, last.version, last.confirmedGone);
+    ends.ended(name, last.uid(), last.version(), last.confirmedGone());
   }
 
   // The informer's side.
@@ -134,10 +160,16 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   }
 
   @Override
-  public synchronized @Nullable T put(String key, T object) {
-    Entry<V> before = entries.get(key);
+  public @Nullable T put(String key, T object) {
+    T previous = storeWatched(key, object);
+    notifyListener();
+    return previous;
+  }
+
+  private synchronized @Nullable T storeWatched(String key, T object) {
+    CacheEntry<V> before = entries.get(key);
     accept(object, Origin.WATCHED);
-    Entry<V> now = entries.get(key);
+    CacheEntry<V> now = entries.get(key);
     ObjectMeta meta = object.getMetadata();
     if (now != null) {
       entries.put(key, now.seenAs(meta.getUid(), meta.getResourceVersion()));
@@ -146,12 +178,18 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   }
 
   @Override
-  public synchronized @Nullable T remove(String key) {
-    Entry<V> before = entries.get(key);
+  public @Nullable T remove(String key) {
+    T previous = dropWatched(key);
+    notifyListener();
+    return previous;
+  }
+
+  private synchronized @Nullable T dropWatched(String key) {
+    CacheEntry<V> before = entries.get(key);
     if (before == null || !before.seen()) {
       return null;
     }
-    if (before.uid.equals(before.seenUid)) {
+    if (before.uid().equals(before.seenUid())) {
       if (!notShown(key, before)) {
         return null;
       }
@@ -163,16 +201,16 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   }
 
   /// Whether it counts as gone; if not, it is asked for.
-  private boolean notShown(String key, Entry<V> entry) {
-    V view = entry.view;
+  private boolean notShown(String key, CacheEntry<V> entry) {
+    V view = entry.view();
     if (view == null || kind.mayVanish(view)) {
       end(key, entry);
       tell(key, view, null, Origin.WATCHED);
       return true;
     }
-    if (!entry.doubted) {
+    if (!entry.doubted()) {
       entries.put(key, entry.doubted(true));
-      listener.doubted(view);
+      notifications.add(() -> listener.doubted(view));
     }
     return false;
   }
@@ -197,12 +235,12 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   @Override
   public synchronized int size() {
-    return (int) entries.values().stream().filter(Entry::seen).count();
+    return (int) entries.values().stream().filter(CacheEntry::seen).count();
   }
 
   @Override
   public synchronized @Nullable T get(String key) {
-    Entry<V> entry = entries.get(key);
+    CacheEntry<V> entry = entries.get(key);
     return entry == null || !entry.seen() ? null : skeleton(key, entry);
   }
 
@@ -215,23 +253,23 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   private void accept(T object, Origin origin) {
     ObjectMeta meta = object.getMetadata();
     long version = number(meta.getResourceVersion());
-    Entry<V> before = entries.get(meta.getName());
+    CacheEntry<V> before = entries.get(meta.getName());
     if (before == null
         ? ends.outrank(meta.getName(), meta.getUid(), version)
         : before.outranks(meta.getUid(), version)) {
       return;
     }
-    V old = before == null || !before.uid.equals(meta.getUid()) ? null : before.view;
+    V old = before == null || !before.uid().equals(meta.getUid()) ? null : before.view();
     V now = kind.view(object).orElse(null);
     ViewKind.Difference difference =
         old == null || now == null ? ViewKind.Difference.MEANING : kind.difference(old, now);
     V kept = difference == ViewKind.Difference.NONE ? old : now;
-    String seenUid = before == null ? "" : before.seenUid;
-    String seenVersion = before == null ? "" : before.seenVersion;
+    String seenUid = before == null ? "" : before.seenUid();
+    String seenVersion = before == null ? "" : before.seenVersion();
     entries.put(
         meta.getName(),
-        new Entry<>(meta.getUid(), version, seenUid, seenVersion, false, false, kept));
-    V replaced = before == null ? null : before.view;
+        new CacheEntry<>(meta.getUid(), version, seenUid, seenVersion, false, false, kept));
+    V replaced = before == null ? null : before.view();
     if (difference == ViewKind.Difference.MEANING) {
       tell(meta.getName(), replaced, kept, origin);
     } else if (difference == ViewKind.Difference.VERSION) {
@@ -251,20 +289,31 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   private void tell(String name, @Nullable V before, @Nullable V now, Origin origin) {
     keep(name, now);
     if (before != null && now != null) {
-      listener.changed(new ViewChange.Changed<>(before, now), origin);
+      changed(new ViewChange.Changed<>(before, now), origin);
     } else if (now != null) {
-      listener.changed(new ViewChange.Appeared<>(now), origin);
+      changed(new ViewChange.Appeared<>(now), origin);
     } else if (before != null) {
-      listener.changed(new ViewChange.Gone<>(before), origin);
+      changed(new ViewChange.Gone<>(before), origin);
     }
   }
 
-  private T skeleton(String name, Entry<V> entry) {
+  private void changed(ViewChange<V> change, Origin origin) {
+    index.accept(change);
+    notifications.add(() -> listener.changed(change, origin));
+  }
+
+  private void notifyListener() {
+    for (Runnable next = notifications.poll(); next != null; next = notifications.poll()) {
+      next.run();
+    }
+  }
+
+  private T skeleton(String name, CacheEntry<V> entry) {
     T object = kind.empty();
     ObjectMeta meta = new ObjectMeta();
     meta.setName(name);
-    meta.setUid(entry.seenUid);
-    meta.setResourceVersion(entry.seenVersion);
+    meta.setUid(entry.seenUid());
+    meta.setResourceVersion(entry.seenVersion());
     object.setMetadata(meta);
     return object;
   }
@@ -273,49 +322,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     try {
       return version == null ? 0 : Long.parseLong(version);
     } catch (NumberFormatException e) {
-      throw new IllegalStateException("a resource version that is no number: " + version, e);
-    }
-  }
-
-  /// What is known of one name.
-  ///
-  /// @param uid of the object that the view is of
-  /// @param version of that object, as a number
-  /// @param seenUid of the object that the watch saw last; empty when it saw none
-  /// @param seenVersion of that object
-  /// @param confirmedGone whether the API server said that the object is gone
-  /// @param doubted whether the watch shows the object no more, and the API server is being asked
-  /// @param view none when the object is none of ours, or gone
-  private record Entry<V>(
-      String uid,
-      long version,
-      String seenUid,
-      String seenVersion,
-      boolean confirmedGone,
-      boolean doubted,
-      @Nullable V view) {
-
-    boolean seen() {
-      return !seenUid.isEmpty();
-    }
-
-    /// Whether this is at least as new as that object.
-    boolean outranks(String otherUid, long otherVersion) {
-      return uid.equals(otherUid)
-          ? confirmedGone || version >= otherVersion
-          : version > otherVersion;
-    }
-
-    Entry<V> gone() {
-      return new Entry<>(uid, version, seenUid, seenVersion, true, false, null);
-    }
-
-    Entry<V> seenAs(String newUid, String newVersion) {
-      return new Entry<>(uid, version, newUid, newVersion, confirmedGone, false, view);
-    }
-
-    Entry<V> doubted(boolean now) {
-      return new Entry<>(uid, version, seenUid, seenVersion, confirmedGone, now, view);
+      throw new IllegalStateException("non-numeric resourceVersion: " + version, e);
     }
   }
 }

@@ -13,6 +13,7 @@ import io.nodewright.operator.publish.OrphanEvents;
 import io.nodewright.operator.publish.StatusWriter;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 
@@ -37,15 +38,15 @@ public final class PassLoop implements AutoCloseable {
       Wakes wakes,
       Watchdog watchdog,
       BooleanSupplier mayDecide) {
+    ExecutorService executor =
+        Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("pass").factory());
     framework =
         new Operator(
             settings ->
                 settings
                     .withKubernetesClient(client)
                     .withCloseClientOnStop(false)
-                    .withExecutorService(
-                        Executors.newSingleThreadExecutor(
-                            Thread.ofPlatform().daemon().name("pass").factory()))
+                    .withExecutorService(executor)
                     .withStopOnInformerErrorDuringStartup(false)
                     .withCacheSyncTimeout(Duration.ofMinutes(1))
                     .withReconciliationTerminationTimeout(Duration.ofSeconds(1))
@@ -65,7 +66,7 @@ public final class PassLoop implements AutoCloseable {
             mayDecide,
             Clock.systemUTC());
     framework.register(
-        new PassReconciler(passes, wakes, caches),
+        new PassReconciler(passes, wakes, caches, executor),
         controller ->
             controller
                 .withName("nodewright")

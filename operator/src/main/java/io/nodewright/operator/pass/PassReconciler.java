@@ -10,6 +10,7 @@ import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInbound
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.operator.observe.Caches;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /// The edge to the operator framework: a reconcile is a pass. What the framework hands over is an
 /// empty shell with a name: views are read from the caches.
@@ -19,11 +20,12 @@ public final class PassReconciler implements Reconciler<NodeWright> {
   private final SimpleInboundEventSource<NodeWright> alarms =
       new SimpleInboundEventSource<>("alarms");
 
-  PassReconciler(Passes passes, Wakes wakes, Caches caches) {
+  PassReconciler(Passes passes, Wakes wakes, Caches caches, Executor executor) {
     this.passes = passes;
     wakes.connect(
         () -> caches.nodeWrights().views().keySet(),
-        name -> alarms.propagateEvent(new ResourceID(name)));
+        name -> alarms.propagateEvent(new ResourceID(name)),
+        executor);
   }
 
   @Override

@@ -87,20 +87,20 @@ public final class Passes {
   public Optional<Duration> pass(String nodeWright) {
     oneAtATime.lock();
     try {
+      watchdog.passBegins();
       if (!mayDecide.getAsBoolean() || beingWritten(nodeWright)) {
         return Optional.empty();
       }
       long begun = System.nanoTime();
-      watchdog.passBegins();
       try {
         return Optional.of(decide(nodeWright));
       } finally {
-        watchdog.passEnds();
         Duration took = Duration.ofNanos(System.nanoTime() - begun);
         pace.passTook(took);
         metrics.passTook(took);
       }
     } finally {
+      watchdog.passEnds();
       oneAtATime.unlock();
     }
   }
@@ -148,7 +148,7 @@ public final class Passes {
     (times == 1 ? LOG.atError() : LOG.atDebug())
         .addKeyValue("nodewright", nodeWright)
         .setCause(bug)
-        .log("the pass failed by a bug; it is made again, others go on");
+        .log("reconcile failed with an internal error; retrying with back-off");
     Duration retry = FIRST_RETRY.multipliedBy(1L << Math.min(times - 1, 6));
     return retry.compareTo(LONGEST_RETRY) > 0 ? LONGEST_RETRY : retry;
   }

@@ -2,94 +2,93 @@ package io.nodewright.operator.pass;
 
 import io.nodewright.api.seen.Alarm;
 import io.nodewright.operator.timing.Delays;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Gathers alarms and hands them on as rounds of passes, at the pace of [PassPace]. An alarm is
-/// never lost: it belongs to the round that begins after it.
+/// Batches reconcile requests into rounds, paced by [PassPace]. A request is never lost: it belongs
+/// to a round that starts after it. Holds no lock, so any thread can call it safely.
 public final class Wakes implements Alarm {
 
   private final PassPace pace;
   private final Delays delays;
-  private final Set<String> waiting = new TreeSet<>();
-  private boolean allWait;
-  private boolean roundComes;
-  private Supplier<Set<String>> names = Set::of;
-  private Consumer<String> passes = _ -> {};
+  private final Watchdog watchdog;
+  private final NavigableSet<String> waiting = new ConcurrentSkipListSet<>();
+  private final AtomicBoolean allWaiting = new AtomicBoolean();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
+  private volatile Target target = new Target(Set::of, _ -> {}, Runnable::run);
 
-  Wakes(PassPace pace, Delays delays) {
+  private record Target(Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {}
+
+  Wakes(PassPace pace, Delays delays, Watchdog watchdog) {
     this.pace = pace;
     this.delays = delays;
+    this.watchdog = watchdog;
   }
 
-  /// At the pace of this process.
-  public static Wakes standard() {
-    return new Wakes(new PassPace(System::nanoTime), Delays.onVirtualThreads());
+  /// A queue that runs in real time and reports its progress to `watchdog`.
+  public static Wakes standard(Watchdog watchdog) {
+    return new Wakes(new PassPace(System::nanoTime), Delays.onVirtualThreads(), watchdog);
   }
 
-  /// The pace that passes are made at.
   PassPace pace() {
     return pace;
   }
 
-  /// Says who there is to be woken, and how.
+  /// Connects the queue to the reconciler.
   ///
-  /// @param allNames all NodeWrights
-  /// @param startPass asks for a pass of the one named; it may ask twice
-  synchronized void connect(Supplier<Set<String>> allNames, Consumer<String> startPass) {
-    names = allNames;
-    passes = startPass;
+  /// @param names all NodeWrights
+  /// @param enqueue requests a reconcile of one of them
+  /// @param executor the executor that runs reconciles
+  void connect(Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {
+    target = new Target(names, enqueue, executor);
   }
 
   /// How many NodeWrights wait for the next round.
-  public synchronized int waiting() {
-    return allWait ? names.get().size() : waiting.size();
+  public int waiting() {
+    return allWaiting.get() ? target.names().get().size() : waiting.size();
   }
 
   @Override
-  public synchronized void wake(String nodeWright) {
+  public void wake(String nodeWright) {
     waiting.add(nodeWright);
-    roundComes();
+    schedule();
   }
 
   @Override
-  public synchronized void wakeAll() {
-    allWait = true;
-    roundComes();
+  public void wakeAll() {
+    allWaiting.set(true);
+    schedule();
   }
 
-  // Callers hold locks of their own: the round begins in another thread.
-  private void roundComes() {
-    if (!roundComes) {
-      roundComes = true;
+  private void schedule() {
+    if (scheduled.compareAndSet(false, true)) {
       delays.after(pace.untilNext(), this::round);
     }
   }
 
   private void round() {
-    Set<String> woken;
-    Consumer<String> start;
-    Supplier<Set<String>> all;
-    boolean everyone;
-    synchronized (this) {
-      roundComes = false;
-      if (pace.untilNext().isPositive()) {
-        roundComes(); // the last round's passes took longer than was known when this was set
-        return;
-      }
-      woken = new TreeSet<>(waiting);
-      everyone = allWait;
-      waiting.clear();
-      allWait = false;
-      start = passes;
-      all = names;
-      pace.roundBegins();
+    scheduled.set(false);
+    if (pace.untilNext().isPositive()) {
+      schedule(); // the previous round took longer than was known when this one was scheduled
+      return;
     }
-    if (everyone) {
-      woken.addAll(all.get());
+    pace.roundBegins();
+    watchdog.workQueued();
+    Set<String> due = new TreeSet<>();
+    for (String name = waiting.pollFirst(); name != null; name = waiting.pollFirst()) {
+      due.add(name);
     }
-    woken.forEach(start);
+    if (allWaiting.getAndSet(false)) {
+      due.addAll(target.names().get());
+    }
+    due.forEach(target.enqueue());
+    // A round may cause no reconcile, for example when its NodeWrights have been deleted.
+    target.executor().execute(watchdog::queueAdvanced);
   }
 }

@@ -1,34 +1,62 @@
 package io.nodewright.operator.pass;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Notices a pass that hangs (08 §5).
+/// Detects a stalled reconcile loop: a reconcile that does not return, or queued work that does not
+/// start. Reconciles never wait for the API server, so an outage does not count as a stall.
 public final class Watchdog {
 
+  private static final long NEVER = Long.MIN_VALUE;
+  private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
+
   private final LongSupplier nanoTime;
-  private final Duration bound;
-  private boolean passing;
-  private long begun;
+  private final Duration timeout;
+  private final AtomicLong queuedSince = new AtomicLong(NEVER);
+  private final AtomicLong runningSince = new AtomicLong(NEVER);
+  private final AtomicBoolean reported = new AtomicBoolean();
 
   /// @param nanoTime a monotonic clock
-  /// @param bound how long a pass may take
-  public Watchdog(LongSupplier nanoTime, Duration bound) {
+  /// @param timeout how long the loop may go without progress
+  public Watchdog(LongSupplier nanoTime, Duration timeout) {
     this.nanoTime = nanoTime;
-    this.bound = bound;
+    this.timeout = timeout;
   }
 
-  /// Whether no pass hangs.
-  public synchronized boolean quiet() {
-    return !passing || nanoTime.getAsLong() - begun <= bound.toNanos();
+  /// Whether the loop is idle or making progress. Logs the start of each stall.
+  public boolean healthy() {
+    boolean stalled = overdue(queuedSince.get()) || overdue(runningSince.get());
+    boolean alreadyReported = reported.getAndSet(stalled);
+    if (stalled && !alreadyReported) {
+      LOG.error(
+          "reconcile loop stalled for {}s; failing the liveness probe and giving up leadership",
+          timeout.toSeconds());
+    }
+    return !stalled;
   }
 
-  synchronized void passBegins() {
-    passing = true;
-    begun = nanoTime.getAsLong();
+  void workQueued() {
+    queuedSince.compareAndSet(NEVER, nanoTime.getAsLong());
   }
 
-  synchronized void passEnds() {
-    passing = false;
+  void queueAdvanced() {
+    queuedSince.set(NEVER);
+  }
+
+  void passBegins() {
+    runningSince.set(nanoTime.getAsLong());
+  }
+
+  void passEnds() {
+    runningSince.set(NEVER);
+    queueAdvanced();
+  }
+
+  private boolean overdue(long since) {
+    return since != NEVER && nanoTime.getAsLong() - since > timeout.toNanos();
   }
 }

@@ -28,10 +28,10 @@ public record Grant(
   /// Says that some of the verbs are missing, and what to do: one line.
   String missing(List<String> missing) {
     String kind = namespace.isEmpty() ? "ClusterRole" : "Role";
-    String where = namespace.isEmpty() ? "in the whole cluster" : "in namespace " + namespace;
+    String where = namespace.isEmpty() ? "at cluster scope" : "in namespace " + namespace;
     String whole =
         names.isEmpty() ? "" : ", resourceNames: [%s]".formatted(String.join(", ", names));
-    return "%s on %s (API group %s) %s: without it %s. Apply the roles of the chart again (helm upgrade), or add {apiGroups: [\"%s\"], resources: [%s]%s, verbs: [%s]} to %s <fullname>-%s"
+    return "%s on %s (API group %s) %s: without it %s. Reapply the chart's roles (helm upgrade), or add {apiGroups: [\"%s\"], resources: [%s]%s, verbs: [%s]} to %s <fullname>-%s"
         .formatted(
             String.join(", ", missing),
             resource,

@@ -34,13 +34,13 @@ public final class NeededGrants {
     needed.atHome();
     if (settings.leaderElection()) {
       needed.home(
-          "coordination.k8s.io", "leases", List.of(), ELECTION, "no replica leads", "create");
+          "coordination.k8s.io", "leases", List.of(), ELECTION, "leader election fails", "create");
       needed.home(
           "coordination.k8s.io",
           "leases",
           List.of(Leadership.LEASE),
           ELECTION,
-          "no replica leads",
+          "leader election fails",
           "get",
           "patch");
     }
@@ -52,7 +52,7 @@ public final class NeededGrants {
 
   private void everywhere() {
     cluster(CORE, "nodes", "nothing is rolled out", "get", "list", "watch", "patch");
-    cluster(CORE, "nodes/status", "nodes lack the conditions of their NodeWrights", "patch");
+    cluster(CORE, "nodes/status", "node conditions are not updated", "patch");
     cluster(CORE, "pods", "nodes are not drained", "get", "list", "watch", "delete");
     cluster(CORE, "pods/eviction", "nodes are not drained", "create");
     for (String group : List.of(CORE, "events.k8s.io")) {
@@ -60,9 +60,13 @@ public final class NeededGrants {
     }
     cluster(OURS, "nodewrights", "nothing is rolled out", "get", "list", "watch", "patch");
     cluster(OURS, "nodewrights/status", "no status is written", "patch");
-    cluster(OURS, "nodewrights/finalizers", "Jobs and ConfigMaps cannot be owned", "update");
+    cluster(
+        OURS,
+        "nodewrights/finalizers",
+        "owner references cannot be set on Jobs and ConfigMaps",
+        "update");
     cluster(OURS, "deploymentpolicies", "nothing is rolled out", "get", "list", "watch");
-    String metrics = "nobody can read the metrics";
+    String metrics = "metrics requests are denied";
     cluster("authentication.k8s.io", "tokenreviews", metrics, "create");
     cluster("authorization.k8s.io", "subjectaccessreviews", metrics, "create");
   }
@@ -76,7 +80,7 @@ public final class NeededGrants {
   private void admission(
       OperatorSettings settings, List<String> validating, List<String> mutating) {
     boolean own = settings.certificateSource() == CertificateSource.OPERATOR;
-    String use = "the webhooks are not ready, and writes of NodeWrights are refused";
+    String use = "the webhooks are not ready, and NodeWright changes are rejected";
     String validations = "validatingwebhookconfigurations";
     String mutations = "mutatingwebhookconfigurations";
     cluster(ADMISSION, validations, use, "list", "watch");

@@ -33,7 +33,7 @@ public final class PermissionCheck {
           tell(missing(needed(new SelfReviews(client), settings), new SelfReviews(client)::allows));
           return;
         } catch (KubernetesClientException e) {
-          LOG.atDebug().setCause(e).log("permissions are not known yet");
+          LOG.atDebug().setCause(e).log("failed to check RBAC permissions; retrying");
           Thread.sleep(PAUSE);
         }
       }
@@ -67,9 +67,9 @@ public final class PermissionCheck {
   }
 
   private static void tell(List<String> missing) {
-    missing.forEach(line -> LOG.error("a permission is missing: {}", line));
+    missing.forEach(line -> LOG.error("missing RBAC permission: {}", line));
     if (missing.isEmpty()) {
-      LOG.info("no permission is missing");
+      LOG.info("all required RBAC permissions are granted");
     }
   }
 

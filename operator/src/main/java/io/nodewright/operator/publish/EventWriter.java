@@ -80,7 +80,7 @@ public final class EventWriter implements AutoCloseable {
       queue.offerFirst(event);
     }
     if (dropped.getAndIncrement() == 0) {
-      LOG.warn("events are dropped: more than {} wait to be written", QUEUE);
+      LOG.warn("dropping events: more than {} are queued", QUEUE);
     }
   }
 
@@ -125,7 +125,7 @@ public final class EventWriter implements AutoCloseable {
           .create();
       repeats.recorded(event);
     } catch (FenceClosed | KubernetesClientException e) {
-      LOG.atDebug().addKeyValue("error", e.getMessage()).log("an event was not recorded");
+      LOG.atDebug().addKeyValue("error", e.getMessage()).log("failed to record an event");
     }
   }
 
@@ -173,7 +173,8 @@ public final class EventWriter implements AutoCloseable {
               .withName(name)
               .withUid(uid)
               .build();
-      case Action.Subject.Nobody _ -> throw new IllegalStateException("an event is on something");
+      case Action.Subject.Nobody _ ->
+          throw new IllegalStateException("an event must refer to an object");
     };
   }
 }

@@ -126,7 +126,9 @@ public final class StatusWriter {
       boolean written = send(latest.seen, size.bounded(latest.status));
       landed(nodeWright, written);
     } catch (FenceClosed e) {
-      LOG.atDebug().addKeyValue("nodewright", nodeWright).log("status not written: not leading");
+      LOG.atDebug()
+          .addKeyValue("nodewright", nodeWright)
+          .log("skipping status update: not the leader");
       landed(nodeWright, true);
     } catch (KubernetesClientException e) {
       Failure failure = Failure.of(e);
@@ -138,7 +140,7 @@ public final class StatusWriter {
       LOG.atDebug()
           .addKeyValue("nodewright", nodeWright)
           .addKeyValue("error", failure.message())
-          .log("status not written");
+          .log("failed to update status");
       if (failure.kind() != Failure.Kind.PRECONDITION) {
         late(nodeWright, failure.message());
       }
@@ -157,7 +159,7 @@ public final class StatusWriter {
       LOG.atWarn()
           .addKeyValue("nodewright", nodeWright)
           .addKeyValue("error", message)
-          .log("status was refused");
+          .log("status update was rejected");
     }
   }
 
@@ -172,7 +174,7 @@ public final class StatusWriter {
       LOG.atWarn()
           .addKeyValue("nodewright", nodeWright)
           .addKeyValue("error", message)
-          .log("status could not be stored and is late; tried again until it is");
+          .log("failed to update status; it is stale until a retry succeeds");
     }
   }
 
@@ -212,7 +214,7 @@ public final class StatusWriter {
       wasLate = late.remove(seen.name());
     }
     if (wasLate) {
-      LOG.atInfo().addKeyValue("nodewright", seen.name()).log("status is stored again");
+      LOG.atInfo().addKeyValue("nodewright", seen.name()).log("status updates have recovered");
     }
     return true;
   }

@@ -37,6 +37,9 @@ import java.util.SortedMap;
 /// @param interruptMemory memory of an interrupt container, a quantity as written
 /// @param legacyEnabled whether the older group is served
 /// @param runtimeRequiredTaint the configured taint
+/// @param packagePriorityClass PriorityClass of package and interrupt pods; empty for none
+/// @param packagePullPolicy pull policy of the package and agent images in stage pods
+/// @param stallTimeout how long the reconcile loop may stall before the liveness probe fails
 /// @param effective each variable with the text that holds, for the log; there are no secrets
 /// @param warnings what was set and is not read
 public record OperatorSettings(
@@ -66,6 +69,9 @@ public record OperatorSettings(
     String interruptMemory,
     boolean legacyEnabled,
     Taint runtimeRequiredTaint,
+    String packagePriorityClass,
+    String packagePullPolicy,
+    Duration stallTimeout,
     SortedMap<String, String> effective,
     List<String> warnings) {
 
@@ -109,7 +115,9 @@ public record OperatorSettings(
         imagePullSecret,
         interruptMemory,
         runtimeRequiredTaint,
-        legacyEnabled);
+        legacyEnabled,
+        packagePriorityClass,
+        packagePullPolicy);
   }
 
   // In the order of contract 08 §4, which is the order of the problems.
@@ -144,13 +152,16 @@ public record OperatorSettings(
             "RUNTIME_REQUIRED_TAINT",
             "nodewright.nvidia.com=runtime-required:NoSchedule",
             Rules::taint),
+        from.read("PACKAGE_PRIORITY_CLASS_NAME", "", Rules::objectNameOrNone),
+        from.read("PACKAGE_PULL_POLICY", "Always", Rules::pullPolicy),
+        from.read("RECONCILE_STALL_TIMEOUT", "2m", text -> Rules.duration(text, "5s", "2m")),
         from.effective(),
         warnings);
   }
 
   private static List<String> warnings(Map<String, String> environment) {
     return environment.containsKey("RUNTIME_REQUIRED_TAINT_KEY")
-        ? List.of("RUNTIME_REQUIRED_TAINT_KEY is not read; use RUNTIME_REQUIRED_TAINT")
+        ? List.of("RUNTIME_REQUIRED_TAINT_KEY is ignored; use RUNTIME_REQUIRED_TAINT")
         : List.of();
   }
 }

@@ -7,6 +7,7 @@ import io.nodewright.operator.certificates.CertificateSource;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,9 +30,6 @@ final class Rules {
   private static final int LONGEST_NAME = 253;
   private static final int LONGEST_LABEL = 63;
 
-  /// The taint key names the annotation `autoTaint_<key>`, whose name part has 63 characters.
-  private static final int LONGEST_TAINT_KEY = 53;
-
   private static final List<String> EFFECTS =
       List.of("NoSchedule", "PreferNoSchedule", "NoExecute");
 
@@ -41,14 +39,14 @@ final class Rules {
     return switch (text) {
       case "1", "t", "T", "true", "TRUE", "True" -> true;
       case "0", "f", "F", "false", "FALSE", "False" -> false;
-      default -> throw new BadValue("no boolean", "true or false");
+      default -> throw new BadValue("not a valid boolean", "true or false");
     };
   }
 
   static LogLevel logLevel(String text) throws BadValue {
     return switch (text) {
       case "debug", "info", "warn", "error" -> LogLevel.valueOf(text.toUpperCase(Locale.ROOT));
-      default -> throw new BadValue("no log level", "debug, info, warn or error");
+      default -> throw new BadValue("not a valid log level", "debug, info, warn or error");
     };
   }
 
@@ -58,7 +56,8 @@ final class Rules {
     Optional<Duration> read = signed ? Optional.empty() : Durations.parse(text);
     Duration value =
         read.orElseThrow(
-            () -> new BadValue("no duration", "a duration without sign, e.g. " + example));
+            () ->
+                new BadValue("not a valid duration", "a duration without a sign, e.g. " + example));
     Duration bound = Durations.parse(least).orElseThrow();
     if (value.compareTo(bound) < 0) {
       throw new BadValue("shorter than " + least, least + " or more, e.g. " + example);
@@ -68,7 +67,7 @@ final class Rules {
 
   static int count(String text) throws BadValue {
     if (text.isEmpty() || !text.chars().allMatch(c -> c >= '0' && c <= '9')) {
-      throw new BadValue("no whole number", "0 or more, e.g. 3");
+      throw new BadValue("not a valid whole number", "0 or more, e.g. 3");
     }
     try {
       return Integer.parseInt(text);
@@ -80,7 +79,8 @@ final class Rules {
   static String dnsLabel(String text) throws BadValue {
     if (!DNS_LABEL.matcher(text).matches() || text.length() > LONGEST_LABEL) {
       throw new BadValue(
-          "no DNS label", "at most 63 of a-z, 0-9 and -, neither beginning nor ending with -");
+          "not a valid DNS label",
+          "at most 63 characters from a-z, 0-9 and -, not starting or ending with -");
     }
     return text;
   }
@@ -88,16 +88,15 @@ final class Rules {
   static String serviceName(String text) throws BadValue {
     if (!SERVICE_NAME.matcher(text).matches() || text.length() > LONGEST_LABEL) {
       throw new BadValue(
-          "no name of a Service", "at most 63 of a-z, 0-9 and -, beginning with a letter");
+          "not a valid Service name",
+          "at most 63 characters from a-z, 0-9 and -, beginning with a letter");
     }
     return text;
   }
 
   static String objectName(String text) throws BadValue {
-    for (String part : text.split("\\.", -1)) {
-      if (!DNS_LABEL.matcher(part).matches() || text.length() > LONGEST_NAME) {
-        throw new BadValue("no object name", "DNS labels joined by dots, e.g. my-secret");
-      }
+    if (!isSubdomain(text)) {
+      throw new BadValue("not a valid object name", "DNS labels joined by dots, e.g. my-name");
     }
     return text;
   }
@@ -111,7 +110,7 @@ final class Rules {
       throw new BadValue("missing", "an image reference, e.g. example.com/agent:7.0.0");
     }
     if (!IMAGE.matcher(text).matches()) {
-      throw new BadValue("no image reference", "e.g. example.com/agent:7.0.0");
+      throw new BadValue("not a valid image reference", "e.g. example.com/agent:7.0.0");
     }
     return text;
   }
@@ -119,7 +118,8 @@ final class Rules {
   /// A directory of the host; a slash at its end is dropped, since names are appended.
   static String hostDirectory(String text) throws BadValue {
     if (!text.startsWith("/") || text.indexOf('\0') >= 0) {
-      throw new BadValue("no absolute path", "a path that begins with /, e.g. /var/lib/skyhook");
+      throw new BadValue(
+          "not a valid absolute path", "a path that begins with /, e.g. /var/lib/skyhook");
     }
     String normal = Path.of(text).normalize().toString();
     if (normal.equals("/")) {
@@ -132,7 +132,7 @@ final class Rules {
     return switch (text) {
       case "operator" -> CertificateSource.OPERATOR;
       case "external" -> CertificateSource.EXTERNAL;
-      default -> throw new BadValue("no source of certificates", "operator or external");
+      default -> throw new BadValue("not a valid certificate source", "operator or external");
     };
   }
 
@@ -140,7 +140,7 @@ final class Rules {
   static Listen listen(String text) throws BadValue {
     return text.equals("0")
         ? new Listen.Nowhere()
-        : listenAt(text, "e.g. :8443, or 0 for no server");
+        : listenAt(text, "e.g. :8443, or 0 to disable the server");
   }
 
   /// An address to listen at, of a server that is always there.
@@ -152,22 +152,22 @@ final class Rules {
     int colon = text.lastIndexOf(':');
     String digits = text.substring(colon + 1);
     if (colon < 0 || digits.isEmpty() || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
-      throw new BadValue("no [host]:port", use);
+      throw new BadValue("not a valid [host]:port", use);
     }
     int port = digits.length() > 5 ? 0 : Integer.parseInt(digits);
     if (port < 1 || port > 65535) {
-      throw new BadValue("no port", "1 to 65535, e.g. :8081");
+      throw new BadValue("not a valid port", "1 to 65535, e.g. :8081");
     }
     String host = text.substring(0, colon);
     if (host.chars().anyMatch(Character::isWhitespace)) {
-      throw new BadValue("no [host]:port", use);
+      throw new BadValue("not a valid [host]:port", use);
     }
     return new Listen.At(host, port);
   }
 
   static String positiveQuantity(String text) throws BadValue {
     if (!QUANTITY.matcher(text).matches()) {
-      throw new BadValue("no quantity", "e.g. 256Mi");
+      throw new BadValue("not a valid quantity", "e.g. 256Mi");
     }
     if (Quantity.getAmountInBytes(new Quantity(text)).compareTo(BigDecimal.ZERO) <= 0) {
       throw new BadValue("not positive", "more than 0, e.g. 256Mi");
@@ -180,25 +180,41 @@ final class Rules {
     int colon = text.lastIndexOf(':');
     if (colon < 0 || !EFFECTS.contains(text.substring(colon + 1))) {
       throw new BadValue(
-          "without an effect", form + "; effects are NoSchedule, PreferNoSchedule, NoExecute");
+          "missing a valid effect", form + "; effects are NoSchedule, PreferNoSchedule, NoExecute");
     }
     String keyAndValue = text.substring(0, colon);
     int equal = keyAndValue.indexOf('=');
     String key = equal < 0 ? keyAndValue : keyAndValue.substring(0, equal);
     String value = equal < 0 ? "" : keyAndValue.substring(equal + 1);
-    if (key.contains("/")) {
-      throw new BadValue("a taint whose key has a slash", "a key without /, as " + form);
-    }
-    if (key.length() > LONGEST_TAINT_KEY) {
+    if (!isQualifiedName(key)) {
       throw new BadValue(
-          "a taint whose key has %d characters".formatted(key.length()), "at most 53");
-    }
-    if (key.isEmpty() || !LABEL_VALUE.matcher(key).matches()) {
-      throw new BadValue("a taint without a legal key", form);
+          "a taint with an invalid key",
+          "[prefix/]name, with a DNS subdomain as the prefix and at most 63 characters in the name");
     }
     if (!LABEL_VALUE.matcher(value).matches() || value.length() > LONGEST_LABEL) {
-      throw new BadValue("a taint without a legal value", form);
+      throw new BadValue("a taint with an invalid value", form);
     }
     return new Taint(key, value, text.substring(colon + 1));
+  }
+
+  static String pullPolicy(String text) throws BadValue {
+    return switch (text) {
+      case "Always", "IfNotPresent", "Never" -> text;
+      default -> throw new BadValue("not a valid pull policy", "Always, IfNotPresent or Never");
+    };
+  }
+
+  private static boolean isQualifiedName(String key) {
+    int slash = key.indexOf('/');
+    String name = key.substring(slash + 1);
+    return (slash < 0 || isSubdomain(key.substring(0, slash)))
+        && !name.isEmpty()
+        && name.length() <= LONGEST_LABEL
+        && LABEL_VALUE.matcher(name).matches();
+  }
+
+  private static boolean isSubdomain(String text) {
+    return text.length() <= LONGEST_NAME
+        && Arrays.stream(text.split("\\.", -1)).allMatch(DNS_LABEL.asMatchPredicate());
   }
 }

@@ -55,7 +55,7 @@ class NodeWritesTest {
     server.answers("GET /api/v1/nodes/n2", node("n2"));
 
     assertEquals(
-        new Outcome.Ended("nodes were not seen, and are there: n2"),
+        new Outcome.Ended("nodes missing from the cache: n2"),
         writes.confirmGone(confirm("n1", "n2")));
     assertTrue(caches.nodes().view("n2").isPresent());
     assertEquals(false, caches.nodes().view("n1").isPresent());
@@ -84,19 +84,22 @@ class NodeWritesTest {
     now.getMetadata().setAnnotations(Map.of(Keys.PREFIX + "status_tuning", "complete"));
     server.answers("GET /api/v1/nodes/n1", now);
 
-    assertEquals(new Outcome.Ended("the node has changed since"), writes.confirm(confirmAsSeen()));
+    assertEquals(
+        new Outcome.Ended("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
     assertEquals("complete", caches.nodes().view("n1").orElseThrow().record("tuning").statusText());
   }
 
   @Test
   @DisplayName("LW2 nor does one that is gone, or another one of that name")
   void noLongerThatNode() {
-    assertEquals(new Outcome.Ended("the node has changed since"), writes.confirm(confirmAsSeen()));
+    assertEquals(
+        new Outcome.Ended("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
 
     Node another = node("n1");
     another.getMetadata().setUid("another");
     server.answers("GET /api/v1/nodes/n1", another);
-    assertEquals(new Outcome.Ended("the node has changed since"), writes.confirm(confirmAsSeen()));
+    assertEquals(
+        new Outcome.Ended("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
   }
 
   @Test

@@ -38,7 +38,7 @@ class NextStepTest {
   @DisplayName("O11 less than a third of its life left, or nothing, makes a new one")
   void age() {
     assertEquals(
-        new NextStep.Mint("less than a third of its life is left"),
+        new NextStep.Mint("less than a third of its lifetime remains"),
         at(fresh, "hooks", NAMES, NOW.plus(Duration.ofDays(244))));
     assertEquals(
         new NextStep.Mint("expired"), at(fresh, "hooks", NAMES, NOW.plus(Duration.ofDays(365))));
@@ -47,12 +47,15 @@ class NextStepTest {
   @Test
   @DisplayName("O11 another Service, a missing name or a missing authority makes a new one")
   void identity() {
-    assertEquals(new NextStep.Mint("made for the Service \"old\""), at(fresh, "old", NAMES, NOW));
     assertEquals(
-        new NextStep.Mint("names are missing"),
+        new NextStep.Mint("the current one was issued for Service \"old\""),
+        at(fresh, "old", NAMES, NOW));
+    assertEquals(
+        new NextStep.Mint("the current one lacks required DNS names"),
         at(fresh, "hooks", names("hooks", "hooks.ns"), NOW));
     assertEquals(
-        new NextStep.Mint("its authority is missing"), at(with(fresh, older), "hooks", NAMES, NOW));
+        new NextStep.Mint("the CA certificate is missing"),
+        at(with(fresh, older), "hooks", NAMES, NOW));
   }
 
   @Test
@@ -97,12 +100,12 @@ class NextStepTest {
     assertEquals(
         "2027-11-30T10:00:00Z",
         stored.getMetadata().getAnnotations().get("nodewright.nvidia.com/expiration"));
-    assertEquals("no tls.crt", problem(stored, "tls.crt", ""));
+    assertEquals("tls.crt is missing", problem(stored, "tls.crt", ""));
     assertEquals("tls.key is not base64", problem(stored, "tls.key", "%"));
     assertEquals("no private key", problem(stored, "tls.key", "bm8ga2V5"));
     Secret others = CertificateSecret.write(CertificateSecret.empty("ns", "c"), older, "hooks");
     assertEquals(
-        "tls.key is not the key of tls.crt",
+        "tls.key does not match tls.crt",
         problem(stored, "tls.key", String.valueOf(others.getData().get("tls.key"))));
   }
 

@@ -26,9 +26,15 @@ class FencedLeaseTest {
   private final StoredLease stored = new StoredLease();
   private final AtomicInteger opened = new AtomicInteger();
   private final AtomicInteger released = new AtomicInteger();
+  private boolean healthy = true;
   private final FencedLease lease =
       new FencedLease(
-          stored, fence, clock::get, opened::incrementAndGet, _ -> released.incrementAndGet());
+          stored,
+          fence,
+          clock::get,
+          () -> healthy,
+          opened::incrementAndGet,
+          _ -> released.incrementAndGet());
 
   @Test
   void aRenewalOpensTheFenceAndTheNextSaysNothing() {
@@ -46,6 +52,17 @@ class FencedLeaseTest {
     Assertions.assertThrows(
         KubernetesClientException.class, () -> lease.update(client, heldBy("us")));
     assertEquals(false, fence.isOpen());
+  }
+
+  @Test
+  void aStalledReplicaNeitherAcquiresNorRenews() {
+    healthy = false;
+
+    Assertions.assertThrows(
+        KubernetesClientException.class, () -> lease.create(client, heldBy("us")));
+    Assertions.assertThrows(
+        KubernetesClientException.class, () -> lease.update(client, heldBy("us")));
+    Assertions.assertNull(stored.record);
   }
 
   @Test

@@ -23,14 +23,20 @@ class TrimmedCacheTest {
           new TrimmedCache.Listener<>() {
             @Override
             public void changed(ViewChange<String> change, Origin origin) {
+              assertUnlocked();
               told.add(origin + " " + change);
             }
 
             @Override
             public void doubted(String view) {
+              assertUnlocked();
               told.add("doubted " + view);
             }
           });
+
+  private void assertUnlocked() {
+    assertEquals(false, Thread.holdsLock(cache), "the listener ran under the cache's lock");
+  }
 
   @Test
   void keepsAViewAndTellsOfIt() {

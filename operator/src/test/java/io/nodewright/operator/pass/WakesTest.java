@@ -18,12 +18,13 @@ class WakesTest {
   private final Deque<Delayed> delayed = new ArrayDeque<>();
   private final List<String> passes = new ArrayList<>();
   private final PassPace pace = new PassPace(() -> now);
+  private final Watchdog watchdog = new Watchdog(() -> now, Duration.ofMinutes(2));
   private final Wakes wakes =
-      new Wakes(pace, (delay, task) -> delayed.add(new Delayed(delay, task)));
+      new Wakes(pace, (delay, task) -> delayed.add(new Delayed(delay, task)), watchdog);
 
   @BeforeEach
   void connect() {
-    wakes.connect(() -> Set.of("a", "b"), passes::add);
+    wakes.connect(() -> Set.of("a", "b"), passes::add, Runnable::run);
   }
 
   @Test
@@ -101,6 +102,26 @@ class WakesTest {
     wakes.wake("a");
 
     assertEquals(Duration.ZERO, runNext());
+  }
+
+  @Test
+  void aRoundThatNeverReachesTheReconcileThreadIsAStall() {
+    wakes.connect(() -> Set.of("a"), passes::add, _ -> {});
+    wakes.wakeAll();
+    runNext();
+    now += Duration.ofMinutes(3).toNanos();
+
+    assertEquals(false, watchdog.healthy());
+  }
+
+  @Test
+  void aRoundWithNothingToReconcileIsNotAStall() {
+    wakes.connect(Set::of, passes::add, Runnable::run);
+    wakes.wakeAll();
+    runNext();
+    now += Duration.ofMinutes(3).toNanos();
+
+    assertEquals(true, watchdog.healthy());
   }
 
   /// Lets the time pass that the next task waits for, and runs it.

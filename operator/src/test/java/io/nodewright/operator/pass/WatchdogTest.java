@@ -16,11 +16,21 @@ class WatchdogTest {
   void noticesAPassThatHangsAndNoOther() {
     watchdog.passBegins();
     clock.addAndGet(Duration.ofMinutes(10).toNanos());
-    assertEquals(true, watchdog.quiet());
+    assertEquals(true, watchdog.healthy());
     clock.addAndGet(1);
-    assertEquals(false, watchdog.quiet());
+    assertEquals(false, watchdog.healthy());
     watchdog.passEnds();
     clock.addAndGet(Duration.ofHours(1).toNanos());
-    assertEquals(true, watchdog.quiet());
+    assertEquals(true, watchdog.healthy());
+  }
+
+  @Test
+  void newWorkDoesNotHideOlderWorkThatNeverStarted() {
+    watchdog.workQueued();
+    clock.addAndGet(Duration.ofMinutes(11).toNanos());
+    watchdog.workQueued();
+    assertEquals(false, watchdog.healthy());
+    watchdog.queueAdvanced();
+    assertEquals(true, watchdog.healthy());
   }
 }

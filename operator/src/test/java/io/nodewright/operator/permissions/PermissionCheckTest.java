@@ -21,8 +21,7 @@ class PermissionCheckTest {
   void namesWhatIsMissing() throws InvalidSettings {
     assertEquals(
         List.of(
-            "patch on nodes/status (API group \"\") in the whole cluster: without it nodes lack the"
-                + " conditions of their NodeWrights. Apply the roles of the chart again (helm"
+            "patch on nodes/status (API group \"\") at cluster scope: without it node conditions are not updated. Reapply the chart's roles (helm"
                 + " upgrade), or add {apiGroups: [\"\"], resources: [nodes/status], verbs: [patch]}"
                 + " to ClusterRole <fullname>-manager-role"),
         PermissionCheck.missing(needed(), right -> !right.resource().equals("nodes/status")));

@@ -120,8 +120,8 @@ class StatusWriterTest {
     assertEquals(List.of("read", "read", "read", "3/3"), written);
     assertEquals(
         List.of(
-            "WARN status could not be stored and is late; tried again until it is",
-            "INFO status is stored again"),
+            "WARN failed to update status; it is stale until a retry succeeds",
+            "INFO status updates have recovered"),
         logged.list.stream()
             .map(event -> event.getLevel() + " " + event.getFormattedMessage())
             .toList());

@@ -33,62 +33,82 @@ class OperatorSettingsTest {
             "30s",
             "is shorter than 1m; use 1m or more, e.g. 1h"),
         bad(
-            "O5 R81 a taint key with a slash",
+            "O5 R81 a taint key with two slashes",
             "RUNTIME_REQUIRED_TAINT",
-            "example.com/gate=on:NoSchedule",
-            "is a taint whose key has a slash; use a key without /, as"
-                + " key[=value]:Effect, e.g."
-                + " nodewright.nvidia.com=runtime-required:NoSchedule"),
+            "a/b/c=on:NoSchedule",
+            "invalid key"),
+        bad("an empty taint prefix", "RUNTIME_REQUIRED_TAINT", "/b:NoSchedule", "invalid key"),
         bad(
-            "O5 a taint key of 54 characters",
+            "O5 a taint name of 64 characters",
             "RUNTIME_REQUIRED_TAINT",
-            "k".repeat(54) + ":NoSchedule",
-            "is a taint whose key has 54 characters; use at most 53"),
+            "k".repeat(64) + ":NoSchedule",
+            "invalid key"),
+        bad("an unknown pull policy", "PACKAGE_PULL_POLICY", "always", "use Always, IfNotPresent"),
         bad("O5 no agent image", "AGENT_IMAGE", "", "is missing; use an image reference, e.g."),
         bad("a TTL of zero", "JOB_TTL_FAILED", "0", "is shorter than 1m; use 1m or more, e.g. 24h"),
-        bad("an upper-case namespace", "NAMESPACE", "Node", "is no DNS label"),
-        bad("a port of webhooks that is none", "WEBHOOK_PORT", ":x", "is no [host]:port"),
+        bad("an upper-case namespace", "NAMESPACE", "Node", "is not a valid DNS label"),
+        bad("a port of webhooks that is none", "WEBHOOK_PORT", ":x", "is not a valid [host]:port"),
         bad(
             "a source of certificates that is none",
             "WEBHOOK_CERTIFICATES",
             "cert-manager",
-            "is no source of certificates; use operator or external"),
-        bad("a boolean of another kind", "LEADER_ELECTION", "yes", "is no boolean; use true or"),
-        bad("blanks around a boolean", "REAPPLY_ON_REBOOT", " true", "is no boolean"),
-        bad("a level that is none", "LOG_LEVEL", "trace", "is no log level; use debug, info, warn"),
-        bad("a port alone", "PROBE_PORT", "8081", "is no [host]:port; use e.g. :8081"),
-        bad("no port for probes", "PROBE_PORT", "0", "is no [host]:port; use e.g. :8081"),
-        bad("a port too high", "METRICS_PORT", ":70000", "is no port; use 1 to 65535"),
-        bad("a Secret name with an underscore", "IMAGE_PULL_SECRET", "my_secret", "is no object"),
-        bad("a Service name with a dot", "WEBHOOK_SERVICE_NAME", "a.b", "is no name of a Service"),
+            "is not a valid certificate source; use operator or external"),
+        bad(
+            "a boolean of another kind",
+            "LEADER_ELECTION",
+            "yes",
+            "is not a valid boolean; use true or"),
+        bad("blanks around a boolean", "REAPPLY_ON_REBOOT", " true", "is not a valid boolean"),
+        bad(
+            "a level that is none",
+            "LOG_LEVEL",
+            "trace",
+            "is not a valid log level; use debug, info, warn"),
+        bad("a port alone", "PROBE_PORT", "8081", "is not a valid [host]:port; use e.g. :8081"),
+        bad("no port for probes", "PROBE_PORT", "0", "is not a valid [host]:port; use e.g. :8081"),
+        bad("a port too high", "METRICS_PORT", ":70000", "is not a valid port; use 1 to 65535"),
+        bad(
+            "a Secret name with an underscore",
+            "IMAGE_PULL_SECRET",
+            "my_secret",
+            "is not a valid object"),
+        bad(
+            "a Service name with a dot",
+            "WEBHOOK_SERVICE_NAME",
+            "a.b",
+            "is not a valid Service name"),
         bad(
             "a domain that ends with a dot",
             "KUBERNETES_CLUSTER_DOMAIN",
             "a.",
-            "is no object name"),
-        bad("an image with a blank", "AGENT_IMAGE", "agent 7", "is no image reference"),
+            "is not a valid object name"),
+        bad("an image with a blank", "AGENT_IMAGE", "agent 7", "is not a valid image reference"),
         bad("the host's root", "COPY_DIR_ROOT", "/", "is the root of the host"),
         bad("the host's root in disguise", "AGENT_LOG_ROOT", "/var/..", "is the root of the host"),
-        bad("a relative path", "AGENT_LOG_ROOT", "var/log", "is no absolute path"),
-        bad("a signed duration", "LEGACY_CLEANUP_DELAY", "-1h", "is no duration"),
-        bad("a unit that does not exist", "JOB_STAGE_TIMEOUT", "1d", "is no duration"),
-        bad("a number without unit", "JOB_STAGE_TIMEOUT", "10", "is no duration"),
-        bad("a negative count", "JOB_BACKOFF_LIMIT", "-1", "is no whole number; use 0 or more"),
+        bad("a relative path", "AGENT_LOG_ROOT", "var/log", "is not a valid absolute path"),
+        bad("a signed duration", "LEGACY_CLEANUP_DELAY", "-1h", "is not a valid duration"),
+        bad("a unit that does not exist", "JOB_STAGE_TIMEOUT", "1d", "is not a valid duration"),
+        bad("a number without unit", "JOB_STAGE_TIMEOUT", "10", "is not a valid duration"),
+        bad(
+            "a negative count",
+            "JOB_BACKOFF_LIMIT",
+            "-1",
+            "is not a valid whole number; use 0 or more"),
         bad("a count past int", "JOB_BACKOFF_LIMIT", "4294967296", "is too large"),
         bad("a short interval", "DEFAULT_INTERVAL", "59s", "is shorter than 1m; use 1m or more"),
         bad("no memory", "INTERRUPT_MEMORY", "0", "is not positive"),
-        bad("a quantity with a blank", "INTERRUPT_MEMORY", "256 Mi", "is no quantity"),
-        bad("a taint without effect", "RUNTIME_REQUIRED_TAINT", "gate=on", "is without an effect"),
+        bad("a quantity with a blank", "INTERRUPT_MEMORY", "256 Mi", "is not a valid quantity"),
+        bad(
+            "a taint without effect",
+            "RUNTIME_REQUIRED_TAINT",
+            "gate=on",
+            "is missing a valid effect"),
         bad(
             "an effect that is none",
             "RUNTIME_REQUIRED_TAINT",
             "gate:Never",
-            "is without an effect"),
-        bad(
-            "a taint without key",
-            "RUNTIME_REQUIRED_TAINT",
-            "=on:NoSchedule",
-            "without a legal key"));
+            "is missing a valid effect"),
+        bad("a taint without key", "RUNTIME_REQUIRED_TAINT", "=on:NoSchedule", "invalid key"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -161,6 +181,12 @@ class OperatorSettingsTest {
             OperatorSettings::stageTimeout,
             Duration.ofMinutes(90)),
         good("no bound", "JOB_STAGE_TIMEOUT", "0", OperatorSettings::stageTimeout, Duration.ZERO),
+        good(
+            "a prefixed key",
+            "RUNTIME_REQUIRED_TAINT",
+            "example.com/gate=on:NoSchedule",
+            OperatorSettings::runtimeRequiredTaint,
+            new Taint("example.com/gate", "on", "NoSchedule")),
         good("one attempt", "JOB_BACKOFF_LIMIT", "0", OperatorSettings::backoffLimit, 0),
         good("unset", "INTERRUPT_MEMORY", "", OperatorSettings::interruptMemory, "256Mi"),
         good(
@@ -197,7 +223,7 @@ class OperatorSettingsTest {
     assertEquals("1h", settings.effective().get("JOB_TTL_SUCCEEDED"));
     assertEquals(AGENT, settings.effective().get("AGENT_IMAGE"));
     assertEquals(
-        List.of("RUNTIME_REQUIRED_TAINT_KEY is not read; use RUNTIME_REQUIRED_TAINT"),
+        List.of("RUNTIME_REQUIRED_TAINT_KEY is ignored; use RUNTIME_REQUIRED_TAINT"),
         settings.warnings());
   }
 

@@ -3,7 +3,6 @@ package io.nodewright.operator.leadership;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -15,28 +14,28 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
-/// One PATCH and nothing else. The library's own reads the object before each patch, which would
-/// double the requests of a rollout, and decide on what the patch itself tests.
-final class PatchRequest {
+/// Sends exactly one request and bounds the wait for the whole response. fabric8's `patch` reads
+/// the object first, and its `delete` takes no UID precondition.
+final class ApiRequest {
 
   private final KubernetesClient client;
   private final Duration timeout;
 
-  PatchRequest(KubernetesClient client, Duration timeout) {
+  ApiRequest(KubernetesClient client, Duration timeout) {
     this.client = client;
     this.timeout = timeout;
   }
 
   /// @param path below the API server's address, with a leading slash
   /// @throws KubernetesClientException as the API server answered; with code 0 when it did not
-  <T> T send(String path, PatchType type, String body, Class<T> kind) {
+  String send(String method, String path, String contentType, String body) {
     String server = client.getMasterUrl().toString();
     HttpRequest request =
         client
             .getHttpClient()
             .newHttpRequestBuilder()
             .uri((server.endsWith("/") ? server.substring(0, server.length() - 1) : server) + path)
-            .method("PATCH", type.getContentType(), body)
+            .method(method, contentType, body)
             .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
             .build();
     HttpResponse<byte[]> answer = await(client.getHttpClient().sendAsync(request, byte[].class));
@@ -44,7 +43,7 @@ final class PatchRequest {
     if (!answer.isSuccessful()) {
       throw refusal(answer.code(), text);
     }
-    return client.getKubernetesSerialization().unmarshal(text, kind);
+    return text;
   }
 
   /// Waits for the whole answer: the library's time-out ends with its first byte.
@@ -53,12 +52,12 @@ final class PatchRequest {
       return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new KubernetesClientException("interrupted while waiting for the answer", e);
+      throw new KubernetesClientException("interrupted while waiting for the response", e);
     } catch (TimeoutException e) {
       answer.cancel(true);
-      throw new KubernetesClientException("no answer within " + timeout, e);
+      throw new KubernetesClientException("no response within " + timeout, e);
     } catch (ExecutionException e) {
-      throw new KubernetesClientException("no answer: " + e.getCause(), e);
+      throw new KubernetesClientException("request failed: " + e.getCause(), e);
     }
   }
 
