@@ -1,71 +1,114 @@
-# The operator of NodeWright. Every key is described in docs/chart.md; values.schema.json refuses what is not here.
+# Values of the NodeWright chart. values.schema.json rejects unknown keys.
 
+# Replaces the chart name in object names and labels.
 nameOverride: ""
+# Replaces the whole prefix of object names.
 fullnameOverride: ""
 
 controllerManager:
-  # More than one needs leader election.
+  # Number of operator pods. More than one requires leader election.
   replicas: 2
   podDisruptionBudget:
-    # Less than replicas; 0 means no PodDisruptionBudget.
+    # Must be less than replicas. 0 disables the PodDisruptionBudget.
     minAvailable: 1
-  # The operator does not tolerate the runtime-required taint by itself.
+  # PriorityClass of operator and hook pods.
+  priorityClassName: ""
+  # Security context of operator and hook pods. Set runAsUser, runAsGroup and fsGroup to null if the platform assigns IDs.
+  podSecurityContext:
+    runAsNonRoot: true
+    runAsUser: 10001
+    runAsGroup: 10001
+    fsGroup: 10001
+    seccompProfile:
+      type: RuntimeDefault
+  # Tolerations of operator and hook pods. The runtime-required taint is not tolerated by default.
   tolerations: []
-  # A nodeSelector for operator and hook pods; not together with nodeAffinity.
+  # Node selector of operator and hook pods. Cannot be combined with nodeAffinity.
   selectors: {}
   nodeAffinity:
-    # Added to "amd64 or arm64, linux".
+    # Node requirements in addition to Linux on amd64 or arm64.
     matchExpressions: []
   serviceAccount:
+    # Annotations of the operator's ServiceAccount.
     annotations: {}
   manager:
+    # Security context of the operator container.
     containerSecurityContext:
       allowPrivilegeEscalation: false
       readOnlyRootFilesystem: true
       capabilities:
         drop: [ALL]
     image:
-      repository: nodewright/operator
-      # Without tag and digest it is the chart's appVersion.
+      # Operator image in your registry. The default is a placeholder that cannot be pulled.
+      repository: registry.invalid/nodewright/operator
+      # Operator image tag. Defaults to the chart's appVersion.
       tag: ""
+      # Operator image digest (sha256:...).
       digest: ""
+      # Pull policy of the operator image.
+      pullPolicy: Always
     agent:
-      repository: nodewright/agent
+      # Agent image in your registry. The default is a placeholder that cannot be pulled.
+      repository: registry.invalid/nodewright/agent
+      # Agent image tag.
       tag: 0.21.0
+      # Agent image digest (sha256:...).
       digest: ""
-    # Set, it replaces what estimatedNodeCount and estimatedPackageCount would give.
+    # Operator requests and limits. Replaces those computed from estimatedNodeCount and estimatedPackageCount.
     resources: {}
     env:
+      # Host directory that packages are copied to and run from. Must not be mounted noexec.
       copyDirRoot: /var/lib/skyhook
+      # Host directory for agent logs.
       agentLogRoot: /var/log/skyhook
+      # Elect a leader among the replicas.
       leaderElection: "true"
+      # One of debug, info, warn and error.
       logLevel: info
+      # Address of the HTTPS metrics endpoint. "0" disables it.
       metricsPort: ":8443"
+      # Address of the liveness and readiness endpoints.
       probePort: ":8081"
-      # "true": a node that rebooted runs its packages again.
+      # Run a node's packages again after it reboots.
       reapplyOnReboot: "false"
+      # How long Skyhook metadata is kept on nodes after migration.
       legacyCleanupDelay: 24h
+      # How long a successful Job is kept.
       jobTtlSucceeded: 1h
+      # How long a failed Job is kept.
       jobTtlFailed: 24h
-      # "0" is no bound.
+      # Timeout of one stage attempt, unless the package sets stageTimeout. "0" disables it.
       jobStageTimeout: 1h
+      # Retries after a stage's first attempt.
       jobBackoffLimit: "3"
+      # Also publish metrics under their deprecated skyhook_ names.
       publishLegacyMetrics: "true"
+      # Memory request and limit of interrupt containers.
       interruptMemory: 256Mi
+      # PriorityClass of package and interrupt pods. With system-node-critical, the kubelet evicts other pods from a full node to run them.
+      packagePriorityClassName: ""
+      # Pull policy of the package and agent images in stage pods.
+      packagePullPolicy: Always
+      # How long the reconcile loop may stall before the replica gives up leadership and fails its liveness probe.
+      reconcileStallTimeout: 2m
+      # Taint removed once a node's runtime-required packages are complete, as [prefix/]key[=value]:Effect.
       runtimeRequiredTaint: nodewright.nvidia.com=runtime-required:NoSchedule
-      # Accepted for values of older charts; nothing uses it.
+      # Ignored. Accepted for compatibility with older values files.
       pauseImage: registry.k8s.io/pause:3.10
 
+# DNS domain of the cluster, used in the webhook certificate.
 kubernetesClusterDomain: cluster.local
-# The name of a Secret of type kubernetes.io/dockerconfigjson in the namespace: for operator, agent and packages.
+# Pull Secret in the release namespace, used for operator, hook, agent and package images.
 imagePullSecret: ""
+# Run the operator on the host network.
 useHostNetwork: false
-# What the operator's resources are computed from.
+# Expected number of nodes, used to size the operator.
 estimatedNodeCount: 1
+# Expected number of packages, used to size the operator.
 estimatedPackageCount: 1
 
-# What containers of the namespace get that ask for nothing. {} for no LimitRange; what is set replaces only that.
-# The default is not set here, for Helm would merge {} with it:
+# Default resources for containers in the release namespace. Your keys are merged over the defaults below; {} disables the LimitRange.
+# The defaults are commented out because Helm would otherwise merge them into {}.
 # limitRange:
 #   default:
 #     cpu: 500m
@@ -75,24 +118,31 @@ estimatedPackageCount: 1
 #     memory: 256Mi
 
 webhook:
+  # Serve the admission webhooks. Disable only for development.
   enable: true
+  # Secret that holds the serving certificate.
   secretName: webhook-cert
-  # Empty: <fullname>-webhook-service.
+  # Name of the webhook Service. Defaults to <fullname>-webhook-service.
   serviceName: ""
-  # For the hooks: kubectl and a POSIX shell. The host must be named.
+  # Third-party image for the upgrade and uninstall hooks. Needs kubectl and a POSIX shell, and must include a registry host.
   removalImage: docker.io/alpine/kubectl
+  # Hook image tag.
   removalTag: 1.36.2
+  # Hook image digest (sha256:...).
   removalDigest: ""
-  # Instead of the operator's own certificates: cert-manager writes the Secret and says whom to trust.
   certManager:
+    # Let cert-manager, instead of the operator, issue the certificate and inject the CA bundle.
     enabled: false
-    # Of kind Issuer in the namespace, or ClusterIssuer; without a name the chart makes a self-signed one.
     issuerRef:
+      # Issuer to use. If empty, the chart creates a self-signed one.
       name: ""
+      # Issuer or ClusterIssuer.
       kind: Issuer
 
 webhookService:
+  # Type of the webhook Service.
   type: ClusterIP
+  # Ports of the webhook Service. The API server calls the first.
   ports:
     - name: https
       port: 443
@@ -100,48 +150,61 @@ webhookService:
       targetPort: 9443
 
 metricsService:
+  # Annotations of the metrics Service.
   annotations: {}
+  # Type of the metrics Service.
   type: ClusterIP
+  # Ports of the metrics Service. An empty targetPort follows controllerManager.manager.env.metricsPort.
   ports:
     - name: metrics
       port: 8443
       protocol: TCP
-      # Empty: the port of controllerManager.manager.env.metricsPort.
       targetPort: ""
 
 metrics:
-  # Lets this service account read the metrics.
+  # Allow the scraper's ServiceAccount to read /metrics.
   addServiceAccountBinding: false
+  # Name of the scraper's ServiceAccount.
   serviceAccountName: prometheus
+  # Namespace of the scraper's ServiceAccount.
   serviceAccountNamespace: monitoring
-  # For the Prometheus operator.
   serviceMonitor:
+    # Create a ServiceMonitor for the Prometheus Operator.
     enabled: false
+    # Scrape interval.
     interval: 30s
+    # Extra labels of the ServiceMonitor.
     labels: {}
   prometheusRule:
+    # Create a PrometheusRule with the alerts.
     enabled: false
+    # Extra labels of the PrometheusRule.
     labels: {}
-  # A ConfigMap with the Grafana dashboard, for a sidecar that looks for this label.
   dashboard:
+    # Create a ConfigMap with the Grafana dashboard.
     enabled: false
+    # Labels by which Grafana's sidecar finds the ConfigMap.
     labels:
       grafana_dashboard: "1"
 
 rbac:
+  # Create a ClusterRole that can read NodeWrights, Skyhooks and DeploymentPolicies.
   createSkyhookViewerRole: false
+  # Create a ClusterRole that can edit NodeWrights, Skyhooks and DeploymentPolicies.
   createSkyhookEditorRole: false
 
-# Before an uninstall: deletes all NodeWrights, then the policies, and waits for it.
 cleanup:
+  # Before an uninstall, delete all NodeWrights and DeploymentPolicies and wait until they are gone.
   enabled: true
+  # Timeout of the clean-up hook. Allow time for the packages' uninstall stages.
   jobTimeoutSeconds: 120
 
-# Before an upgrade: deletes a Deployment whose selector this chart cannot change.
 selectorMigration:
+  # Before an upgrade, delete the operator's Deployment if its immutable selector differs from this chart's.
   enabled: true
+  # Timeout of the selector migration hook.
   jobTimeoutSeconds: 120
 
 legacy:
-  # The runtime-required taint of the legacy group, and what else the operator keeps for it.
+  # Support the legacy skyhook.nvidia.com API group and its runtime-required taint.
   enabled: true

@@ -15,7 +15,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'NodeWright {{ $labels.nodewright_name }}: the rollout of compartment {{ $labels.compartment_name }} has stopped and will not go on by itself.'
+          summary: 'NodeWright {{ $labels.nodewright_name }}: the rollout of compartment {{ $labels.compartment_name }} has stopped and will not resume automatically.'
           runbook: docs/runbook.md#nodewrightrolloutstopped
       - alert: NodeWrightBlocked
         expr: max by (nodewright_name) (nodewright_status{status="blocked"}) == 1
@@ -39,7 +39,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'NodeWright {{ $labels.nodewright_name }}: the records of {{ $value }} nodes cannot be read.'
+          summary: 'NodeWright {{ $labels.nodewright_name }}: the state annotation of {{ $value }} nodes cannot be parsed.'
           runbook: docs/runbook.md#nodewrightrecordsunreadable
       - alert: NodeWrightNotProgressing
         expr: |
@@ -49,7 +49,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'NodeWright {{ $labels.nodewright_name }} has been at work for hours without any stage ending.'
+          summary: 'NodeWright {{ $labels.nodewright_name }} has been in progress for hours without finishing a stage.'
           runbook: docs/runbook.md#nodewrightnotprogressing
       - alert: NodeWrightOperatorDown
         expr: absent(leader_election_master_status{name="3c22c1ae.nvidia.com"} == 1)
@@ -57,5 +57,5 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: No replica of the operator leads, or none can be scraped; nothing new is rolled out.
+          summary: The operator has no leader or cannot be scraped. Rollouts may be stalled.
           runbook: docs/runbook.md#nodewrightoperatordown

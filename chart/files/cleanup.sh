@@ -1,29 +1,44 @@
-# Deletes all NodeWrights, waits until they are gone, then the policies, for a policy in use is not let go.
-left=$((@SECONDS@ - 10))
+# shellcheck shell=sh
+# Deletes all NodeWrights, then the policies: the webhook refuses to delete a policy that is in use.
+timeout=@SECONDS@
+left=$((timeout - 10))
 [ "$left" -gt 5 ] || left=5
 end=$(($(date +%s) + left))
 
-held() {
-  echo "Still there when the time of cleanup.jobTimeoutSeconds was over:"
-  kubectl get "$1" -o 'custom-columns=NAME:.metadata.name,HELD BY:.metadata.finalizers,STATUS:.status.status' 2>&1
-  echo "Uninstall stages may need longer: raise cleanup.jobTimeoutSeconds and uninstall again, or delete these by hand and run helm uninstall --no-hooks."
+timed_out() {
+  echo "Timed out waiting for $1 to be deleted:"
+  kubectl get "$1" -o 'custom-columns=NAME:.metadata.name,FINALIZERS:.metadata.finalizers,STATUS:.status.status' 2>&1
+  echo "Uninstall stages may need more time. Raise cleanup.jobTimeoutSeconds and uninstall again, or delete the resources yourself and run helm uninstall --no-hooks."
   exit 1
 }
 
-remove() {
-  if ! kubectl get "$1" -o name > /tmp/names 2> /tmp/why; then
-    echo "$1: $(cat /tmp/why)"
-    grep -q "the server doesn't have a resource type" /tmp/why && return 0
+# Succeeds only if the API server confirms that no resource of this type is left.
+all_gone() {
+  if names=$(kubectl get "$1" -o name 2> /tmp/error); then
+    [ -z "$names" ]
+    return
   fi
-  kubectl delete "$1" --all --ignore-not-found --wait=false
-  while [ -n "$(kubectl get "$1" -o name)" ]; do
-    [ "$(date +%s)" -lt "$end" ] || held "$1"
-    sleep 2
+  cat /tmp/error
+  # kubectl also reports an unknown type when discovery fails, so ask for the API group itself.
+  grep -q "the server doesn't have a resource type" /tmp/error || return 1
+  if served=$(kubectl get --raw "/apis/${1#*.}/v1alpha1" 2> /tmp/error); then
+    ! echo "$served" | grep -q "\"${1%%.*}\""
+  else
+    grep -q NotFound /tmp/error
+  fi
+}
+
+remove() {
+  until all_gone "$1"; do
+    [ "$(date +%s)" -lt "$end" ] || timed_out "$1"
+    kubectl delete "$1" --all --ignore-not-found --wait=false > /dev/null
+    sleep 1
   done
   echo "$1: all gone"
 }
 
-remove nodewrights.nodewright.nvidia.com
+# Legacy resources go first, or the operator would mirror them again.
 remove skyhooks.skyhook.nvidia.com
-remove deploymentpolicies.nodewright.nvidia.com
+remove nodewrights.nodewright.nvidia.com
 remove deploymentpolicies.skyhook.nvidia.com
+remove deploymentpolicies.nodewright.nvidia.com

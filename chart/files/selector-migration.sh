@@ -1,4 +1,7 @@
-# A Deployment's selector cannot be changed: one that selects otherwise, or that is older than the webhook Service's name, makes room.
+# shellcheck shell=sh
+# Selectors are immutable, so delete a Deployment that has a different one or predates WEBHOOK_SERVICE_NAME.
+# A failed read must not be mistaken for a different selector.
+set -e
 deployment=@DEPLOYMENT@
 wanted="control-plane=controller-manager app.kubernetes.io/name=@NAME@ app.kubernetes.io/instance=@INSTANCE@"
 if ! kubectl get deployment "$deployment" --namespace @NAMESPACE@ -o name 2> /tmp/why; then
@@ -6,6 +9,7 @@ if ! kubectl get deployment "$deployment" --namespace @NAMESPACE@ -o name 2> /tm
   grep -q NotFound /tmp/why && exit 0
   exit 1
 fi
+# shellcheck disable=SC2016 # Go template variables
 selects=$(kubectl get deployment "$deployment" --namespace @NAMESPACE@ -o go-template='{{range $key, $value := .spec.selector.matchLabels}}{{$key}}={{$value}} {{end}}')
 service=$(kubectl get deployment "$deployment" --namespace @NAMESPACE@ -o jsonpath='{.spec.template.spec.containers[*].env[?(@.name=="WEBHOOK_SERVICE_NAME")].name}')
 same=yes
@@ -14,7 +18,7 @@ for label in $wanted; do
 done
 [ "$(echo "$selects" | wc -w)" -eq 3 ] || same=no
 if [ "$same" = yes ] && [ -n "$service" ]; then
-  echo "$deployment selects what this chart selects: nothing to do"
+  echo "$deployment already has the current selector: nothing to do"
   exit 0
 fi
 kubectl delete deployment "$deployment" --namespace @NAMESPACE@ --wait --timeout=100s

@@ -1,12 +1,12 @@
-{{/* All values, the defaults of this chart where a release of an older chart has none. */}}
+{{/* The values, with this chart's defaults for keys that an older release lacks. */}}
 {{- define "nodewright.values" -}}
 {{- $defaults := .Files.Get "files/defaults.yaml" | fromYaml -}}
 {{- toYaml (mergeOverwrite $defaults (deepCopy .Values)) -}}
 {{- end -}}
 
 {{/*
-limitRange over its defaults; empty for none. The defaults are here and not in values.yaml, where Helm merges {} with them: what is
-then absent has them, {} and null have nothing, and a null inside takes one away.
+limitRange merged over its defaults; empty if disabled. The defaults are not in values.yaml, where Helm would merge them into {}.
+A null key removes that default.
 */}}
 {{- define "nodewright.limitRange" -}}
 {{- $range := dict "default" (dict "cpu" "500m" "memory" "512Mi") "defaultRequest" (dict "cpu" "250m" "memory" "256Mi") -}}
@@ -48,7 +48,7 @@ then absent has them, {} and null have nothing, and a null inside takes one away
 {{- end -}}
 {{- end -}}
 
-{{/* What a Deployment is selected by: never changed between releases. */}}
+{{/* The Deployment's selector. It is immutable, so never change it. */}}
 {{- define "nodewright.selectorLabels" -}}
 control-plane: controller-manager
 app.kubernetes.io/name: {{ include "nodewright.name" . | quote }}
@@ -68,12 +68,42 @@ app.kubernetes.io/part-of: {{ $root.Chart.Name }}
 app.kubernetes.io/component: {{ .component }}
 {{- end -}}
 
-{{- define "nodewright.webhookService" -}}
-{{- $v := include "nodewright.values" . | fromYaml -}}
-{{- default (printf "%s-webhook-service" (include "nodewright.fullname" .)) $v.webhook.serviceName -}}
+{{/* "<prefix>-<suffix>" within the 63 characters of a Service or Job name. A shortened prefix ends in a hash to stay unique. */}}
+{{- define "nodewright.shortName" -}}
+{{- $prefix := first . -}}
+{{- $room := sub 62 (len (last .)) | int -}}
+{{- if gt (len $prefix) $room -}}
+{{- $prefix = printf "%s-%s" (trunc (sub $room 9 | int) $prefix | trimAll "-.") (sha256sum $prefix | trunc 8) -}}
+{{- end -}}
+{{- printf "%s-%s" $prefix (last .) -}}
 {{- end -}}
 
-{{/* An image reference from repository, tag, digest; takes a dict of image, default tag and the key that is told when nothing is set. */}}
+{{/* Takes a list of context and suffix. Unlike a release name, a Service name has no dots and starts with a letter. */}}
+{{- define "nodewright.serviceName" -}}
+{{- $prefix := include "nodewright.fullname" (first .) | replace "." "-" -}}
+{{- include "nodewright.shortName" (list (regexReplaceAll "^[0-9]" $prefix "nw-${0}") (last .)) -}}
+{{- end -}}
+
+{{/* Helm drops keys that are set to null, so IDs missing from the user's values must not be restored from the defaults. */}}
+{{- define "nodewright.podSecurityContext" -}}
+{{- $context := (include "nodewright.values" . | fromYaml).controllerManager.podSecurityContext -}}
+{{- with (.Values.controllerManager).podSecurityContext -}}
+{{- $given := . -}}
+{{- range $id := list "runAsUser" "runAsGroup" "fsGroup" -}}
+{{- if kindIs "invalid" (index $given $id) -}}
+{{- $_ := unset $context $id -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- toYaml $context -}}
+{{- end -}}
+
+{{- define "nodewright.webhookService" -}}
+{{- $v := include "nodewright.values" . | fromYaml -}}
+{{- default (include "nodewright.serviceName" (list . "webhook-service")) $v.webhook.serviceName -}}
+{{- end -}}
+
+{{/* An image reference from repository, tag, digest; takes a dict of image, default tag and the key to name in errors. */}}
 {{- define "nodewright.image" -}}
 {{- $tag := default .tag .image.tag -}}
 {{- if not (or $tag .image.digest) -}}
@@ -88,24 +118,27 @@ app.kubernetes.io/component: {{ .component }}
 {{- $v := include "nodewright.values" . | fromYaml -}}
 {{- $host := first (splitList "/" $v.webhook.removalImage) -}}
 {{- if or (not (contains "/" $v.webhook.removalImage)) (not (or (contains "." $host) (contains ":" $host) (eq $host "localhost"))) -}}
-{{- fail (printf "webhook.removalImage: %q names no host; write for example docker.io/%s" $v.webhook.removalImage $v.webhook.removalImage) -}}
+{{- fail (printf "webhook.removalImage: %q has no registry host; use for example docker.io/%s" $v.webhook.removalImage $v.webhook.removalImage) -}}
 {{- end -}}
 {{- $image := dict "repository" $v.webhook.removalImage "tag" $v.webhook.removalTag "digest" $v.webhook.removalDigest -}}
 {{- include "nodewright.image" (dict "image" $image "tag" "" "key" "webhook.removalTag or webhook.removalDigest") -}}
 {{- end -}}
 
-{{/* The number of an address such as ":8443"; takes a dict of address and key. */}}
+{{/* The port of an address such as ":8443"; takes a dict of address and key. */}}
 {{- define "nodewright.port" -}}
 {{- $port := regexFind "[0-9]+$" (toString .address) -}}
 {{- if not $port -}}
-{{- fail (printf "controllerManager.manager.env.%s: %q is no address such as \":8443\"" .key .address) -}}
+{{- fail (printf "controllerManager.manager.env.%s: %q is not an address such as \":8443\"" .key .address) -}}
 {{- end -}}
 {{- $port -}}
 {{- end -}}
 
-{{/* Where operator and hook pods run. */}}
+{{/* Scheduling settings of operator and hook pods. */}}
 {{- define "nodewright.placement" -}}
 {{- $v := include "nodewright.values" . | fromYaml -}}
+{{- with $v.controllerManager.priorityClassName }}
+priorityClassName: {{ . | quote }}
+{{- end }}
 {{- with $v.controllerManager.tolerations }}
 tolerations:
   {{- toYaml . | nindent 2 }}
@@ -132,7 +165,7 @@ requiredDuringSchedulingIgnoredDuringExecution:
         {{- end }}
 {{- end -}}
 
-{{/* The operator's resources (docs/chart.md, "Sizing"). */}}
+{{/* The operator's requests and limits. */}}
 {{- define "nodewright.resources" -}}
 {{- $v := include "nodewright.values" . | fromYaml -}}
 {{- if $v.controllerManager.manager.resources -}}
@@ -150,12 +183,12 @@ requests:
 {{- end -}}
 {{- end -}}
 
-{{/* What cannot work is refused before anything is installed. */}}
+{{/* Rejects invalid combinations of values. */}}
 {{- define "nodewright.check" -}}
 {{- $v := include "nodewright.values" . | fromYaml -}}
 {{- $c := $v.controllerManager -}}
 {{- if eq .Release.Namespace "default" -}}
-{{- fail "namespace: NodeWright is not installed into the namespace default; use --namespace nodewright --create-namespace" -}}
+{{- fail "namespace: NodeWright cannot be installed in the default namespace; use --namespace nodewright --create-namespace" -}}
 {{- end -}}
 {{- if and $c.selectors $c.nodeAffinity.matchExpressions -}}
 {{- fail "controllerManager.selectors and controllerManager.nodeAffinity.matchExpressions are both set; use one of them" -}}

@@ -1,4 +1,4 @@
-{{/* What every hook's object carries. Takes a dict of hook, weight and, for Jobs, nothing more. */}}
+{{/* Annotations of every hook object. Takes a dict of hook and weight. */}}
 {{- define "nodewright.hookAnnotations" -}}
 helm.sh/hook: {{ .hook }}
 helm.sh/hook-weight: {{ .weight | quote }}
@@ -36,11 +36,7 @@ spec:
         - name: {{ . | quote }}
       {{- end }}
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        seccompProfile:
-          type: RuntimeDefault
+        {{- include "nodewright.podSecurityContext" $root | nindent 8 }}
       {{- include "nodewright.placement" $root | nindent 6 }}
       affinity:
         nodeAffinity:
@@ -53,7 +49,7 @@ spec:
             - |
               {{- .script | nindent 14 }}
           env:
-            # kubectl keeps what it discovers in a folder that has to be writable.
+            # kubectl needs a writable directory for its discovery cache.
             - name: HOME
               value: /tmp
           resources:
@@ -74,7 +70,7 @@ spec:
           emptyDir: {}
 {{- end -}}
 
-{{/* A hook's own account with its grants. Takes a dict of context, name, hook, weight, clusterRules and rules. */}}
+{{/* A hook's ServiceAccount and RBAC permissions. Takes a dict of context, name, hook, weight, clusterRules and rules. */}}
 {{- define "nodewright.hookAccount" -}}
 {{- $root := .context -}}
 {{- $hook := . -}}

@@ -1,4 +1,4 @@
-{{- /* Templates and not crds/, so that an upgrade changes the schemas too; kept at an uninstall, or all resources would go with them. */ -}}
+{{- /* Templated, because Helm never upgrades crds/. Kept on uninstall, because deleting a CRD deletes its resources. */ -}}
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
 {{- $crd := $.Files.Get $path | fromYaml }}
 {{- $labels := include "nodewright.labels" (dict "context" $ "component" "crds") | fromYaml }}

@@ -17,7 +17,7 @@ spec:
   strategy:
     type: RollingUpdate
     rollingUpdate:
-      # A new pod is ready before an old one stops; with host ports there may be no room for it.
+      # Surge, except on the host network, where no node may have the ports free.
       maxUnavailable: {{ ternary 1 0 $v.useHostNetwork }}
       maxSurge: {{ ternary 0 1 $v.useHostNetwork }}
   selector:
@@ -43,12 +43,7 @@ spec:
         - name: {{ . | quote }}
       {{- end }}
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        seccompProfile:
-          type: RuntimeDefault
+        {{- include "nodewright.podSecurityContext" . | nindent 8 }}
       {{- include "nodewright.placement" . | nindent 6 }}
       affinity:
         nodeAffinity:
@@ -72,7 +67,7 @@ spec:
       containers:
         - name: manager
           image: {{ include "nodewright.image" (dict "image" $m.image "tag" .Chart.AppVersion "key" "controllerManager.manager.image") | quote }}
-          imagePullPolicy: Always
+          imagePullPolicy: {{ $m.image.pullPolicy }}
           env:
             - name: NAMESPACE
               value: {{ .Release.Namespace | quote }}
@@ -112,6 +107,12 @@ spec:
               value: {{ $m.env.publishLegacyMetrics | quote }}
             - name: INTERRUPT_MEMORY
               value: {{ $m.env.interruptMemory | quote }}
+            - name: PACKAGE_PRIORITY_CLASS_NAME
+              value: {{ $m.env.packagePriorityClassName | quote }}
+            - name: PACKAGE_PULL_POLICY
+              value: {{ $m.env.packagePullPolicy | quote }}
+            - name: RECONCILE_STALL_TIMEOUT
+              value: {{ $m.env.reconcileStallTimeout | quote }}
             - name: RUNTIME_REQUIRED_TAINT
               value: {{ $m.env.runtimeRequiredTaint | quote }}
             - name: PAUSE_IMAGE
@@ -154,6 +155,7 @@ spec:
               port: {{ $probes }}
             initialDelaySeconds: 15
             periodSeconds: 20
+            timeoutSeconds: 5
           readinessProbe:
             httpGet:
               path: /readyz

@@ -1,6 +1,6 @@
 {{- $v := include "nodewright.values" . | fromYaml -}}
 {{- if $v.cleanup.enabled }}
-{{- $name := printf "%s-skyhook-cleanup" (include "nodewright.fullname" .) -}}
+{{- $name := include "nodewright.shortName" (list (include "nodewright.fullname" .) "skyhook-cleanup") -}}
 {{- $verbs := list "get" "list" "watch" "delete" -}}
 {{- $rules := list
   (dict "apiGroups" (list "nodewright.nvidia.com") "resources" (list "nodewrights" "deploymentpolicies") "verbs" $verbs)

@@ -1,7 +1,7 @@
 {{- $v := include "nodewright.values" . | fromYaml -}}
 {{- if $v.selectorMigration.enabled }}
 {{- $fullname := include "nodewright.fullname" . -}}
-{{- $name := printf "%s-selector-migration" $fullname -}}
+{{- $name := include "nodewright.shortName" (list $fullname "selector-migration") -}}
 {{- $rules := list (dict "apiGroups" (list "apps") "resources" (list "deployments") "resourceNames" (list (printf "%s-controller-manager" $fullname)) "verbs" (list "get" "delete")) -}}
 {{ include "nodewright.hookAccount" (dict "context" . "name" $name "hook" "pre-upgrade" "weight" -10 "clusterRules" (list) "rules" $rules) }}
 ---

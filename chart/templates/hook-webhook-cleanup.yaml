@@ -1,7 +1,7 @@
 {{- $v := include "nodewright.values" . | fromYaml -}}
 {{- if $v.webhook.enable }}
 {{- $fullname := include "nodewright.fullname" . -}}
-{{- $name := printf "%s-webhook-cleanup" $fullname -}}
+{{- $name := include "nodewright.shortName" (list $fullname "webhook-cleanup") -}}
 {{- $clusterRules := list (dict
   "apiGroups" (list "admissionregistration.k8s.io")
   "resources" (list "validatingwebhookconfigurations" "mutatingwebhookconfigurations")
@@ -11,6 +11,6 @@
 {{ include "nodewright.hookAccount" (dict "context" . "name" $name "hook" "pre-delete" "weight" -10 "clusterRules" $clusterRules "rules" $rules) }}
 ---
 {{- /* A configuration that outlives its Service refuses every write that it matches. */}}
-{{- $script := printf "kubectl delete validatingwebhookconfiguration %s-validating-webhook skyhook-operator-validating-webhook --ignore-not-found\nkubectl delete mutatingwebhookconfiguration %s-mutating-webhook skyhook-operator-mutating-webhook --ignore-not-found\nkubectl delete secret %s --namespace %s --ignore-not-found" $fullname $fullname $v.webhook.secretName .Release.Namespace }}
+{{- $script := printf "set -e\nkubectl delete validatingwebhookconfiguration %s-validating-webhook skyhook-operator-validating-webhook --ignore-not-found\nkubectl delete mutatingwebhookconfiguration %s-mutating-webhook skyhook-operator-mutating-webhook --ignore-not-found\nkubectl delete secret %s --namespace %s --ignore-not-found" $fullname $fullname $v.webhook.secretName .Release.Namespace }}
 {{ include "nodewright.hookJob" (dict "context" . "name" $name "hook" "pre-delete" "weight" 0 "timeout" 120 "script" $script) }}
 {{- end }}

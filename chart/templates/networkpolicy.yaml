@@ -6,8 +6,7 @@ metadata:
   labels:
     {{- include "nodewright.labels" (dict "context" . "component" "manager") | nindent 4 }}
 spec:
-  # The operator's pods only: API servers reach its webhooks, kubelets its probes, Prometheus its metrics, and it reaches the
-  # API server, also where the namespace denies everything by default.
+  # Keeps webhooks, probes, metrics and API access working in a default-deny namespace.
   podSelector:
     matchLabels:
       {{- include "nodewright.selectorLabels" . | nindent 6 }}

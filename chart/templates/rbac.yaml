@@ -9,33 +9,33 @@ metadata:
   labels:
     {{- $labels | nindent 4 }}
 rules:
-  # Which nodes there are; their annotations, labels, taints and cordons.
+  # Watch nodes and update their annotations, labels, taints and cordons.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get, list, watch, patch]
-  # Two conditions of each NodeWright.
+  # Set node conditions.
   - apiGroups: [""]
     resources: [nodes/status]
     verbs: [patch]
-  # What a drain has to move, wherever it is; the attempts of stages.
+  # Drain pods in any namespace and track package pods.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, delete]
   - apiGroups: [""]
     resources: [pods/eviction]
     verbs: [create]
-  # Events about nodes and NodeWrights are kept in the namespace default.
+  # Events about nodes and NodeWrights are stored in the default namespace.
   - apiGroups: ["", events.k8s.io]
     resources: [events]
     verbs: [create]
-  # Their finalizer and annotations; what they say is the users' alone.
+  # Manage finalizers and annotations.
   - apiGroups: [nodewright.nvidia.com]
     resources: [nodewrights]
     verbs: [get, list, watch, patch]
   - apiGroups: [nodewright.nvidia.com]
     resources: [nodewrights/status]
     verbs: [patch]
-  # Owner references that hold up a deletion, in clusters that guard them.
+  # Set blockOwnerDeletion where OwnerReferencesPermissionEnforcement is enabled.
   - apiGroups: [nodewright.nvidia.com]
     resources: [nodewrights/finalizers]
     verbs: [update]
@@ -43,7 +43,7 @@ rules:
     resources: [deploymentpolicies]
     verbs: [get, list, watch]
   {{- if $v.webhook.enable }}
-  # Whom API servers trust when they call the webhooks.
+  # Check and inject the CA bundle.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations, mutatingwebhookconfigurations]
     verbs: [list, watch]
@@ -58,7 +58,7 @@ rules:
     verbs: [update]
   {{- end }}
   {{- end }}
-  # Who may read the metrics.
+  # Authenticate and authorize metrics requests.
   - apiGroups: [authentication.k8s.io]
     resources: [tokenreviews]
     verbs: [create]

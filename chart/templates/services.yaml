@@ -3,7 +3,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "nodewright.fullname" . }}-controller-manager-metrics-service
+  name: {{ include "nodewright.serviceName" (list . "controller-manager-metrics-service") }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     control-plane: controller-manager

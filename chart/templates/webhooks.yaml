@@ -20,7 +20,7 @@ metadata:
   {{- end }}
 webhooks:
   {{- range $resource := $resources }}
-  # The operator says whom to trust: until it has, writes to these resources are refused.
+  # Writes to these resources fail until the CA bundle has been injected.
   - name: {{ $verb }}-{{ $resource.name }}.nvidia.com
     admissionReviewVersions: [v1]
     clientConfig:

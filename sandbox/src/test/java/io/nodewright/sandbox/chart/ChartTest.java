@@ -139,6 +139,16 @@ class ChartTest {
         env("controllerManager.manager.env.pauseImage=p:1", "PAUSE_IMAGE", "p:1"),
         env("controllerManager.manager.agent.digest=" + digest(), "AGENT_IMAGE", agent()),
         env("kubernetesClusterDomain=c.example", "KUBERNETES_CLUSTER_DOMAIN", "c.example"),
+        env(
+            "controllerManager.manager.env.reconcileStallTimeout=5m",
+            "RECONCILE_STALL_TIMEOUT",
+            "5m"),
+        at("controllerManager.priorityClassName=p", pod(), pod("/priorityClassName"), "p"),
+        at(
+            "controllerManager.manager.image.pullPolicy=Never",
+            pod(),
+            pod("/containers/0/imagePullPolicy"),
+            "Never"),
         env("imagePullSecret=pull", "IMAGE_PULL_SECRET", "pull"),
         env("webhook.enable=false", "ENABLE_WEBHOOKS", "false"),
         env("webhook.secretName=s", "WEBHOOK_SECRET_NAME", "s"),
@@ -180,12 +190,12 @@ class ChartTest {
             "controllerManager.manager.image.tag=t",
             pod(),
             pod("/containers/0/image"),
-            "nodewright/operator:t"),
+            "registry.invalid/nodewright/operator:t"),
         at(
             "controllerManager.manager.image.digest=" + digest(),
             pod(),
             pod("/containers/0/image"),
-            "nodewright/operator:0.21.0@" + digest()),
+            "registry.invalid/nodewright/operator:0.21.0@" + digest()),
         at(
             "controllerManager.manager.resources.limits.cpu=7",
             pod(),
@@ -257,7 +267,7 @@ class ChartTest {
     "NAMESPACE, nodewright",
     "LEADER_ELECTION, true",
     "JOB_TTL_FAILED, 24h",
-    "AGENT_IMAGE, nodewright/agent:0.21.0",
+    "AGENT_IMAGE, registry.invalid/nodewright/agent:0.21.0",
     "WEBHOOK_SERVICE_NAME, nodewright-webhook-service"
   })
   void defaults(String name, String value) throws IOException {
@@ -499,6 +509,6 @@ class ChartTest {
   }
 
   private static String agent() {
-    return "nodewright/agent:0.21.0@" + digest();
+    return "registry.invalid/nodewright/agent:0.21.0@" + digest();
   }
 }

@@ -186,7 +186,7 @@ class HooksTest {
 
     assertNotEquals(0, result.status(), result.out());
     String said = hooks.said("nodewright-skyhook-cleanup");
-    assertTrue(said.contains("Still there when the time"), said);
+    assertTrue(said.contains("Timed out waiting for nodewrights"), said);
     assertTrue(said.contains("base") && said.contains("example.com/held"), said);
   }
 

@@ -116,7 +116,8 @@ class InstalledTest {
   void nothingIsForbidden() {
     assertTrue(installed.audit().count() > 100, "hardly any request was seen");
     assertEquals(List.of(), installed.audit().forbidden());
-    assertTrue(installed.log().contains("no permission is missing"), installed.log());
+    assertTrue(
+        installed.log().contains("all required RBAC permissions are granted"), installed.log());
   }
 
   @Test
