@@ -134,6 +134,14 @@ final class AdmissionCluster implements AutoCloseable {
     Await.until(what, PATIENCE, holds);
   }
 
+  /// Removes the replicas, the webhook configurations and the Secret, for the next test.
+  void reset() {
+    List.copyOf(replicas).forEach(this::stop);
+    client().admissionRegistration().v1().validatingWebhookConfigurations().delete();
+    client().admissionRegistration().v1().mutatingWebhookConfigurations().delete();
+    client().secrets().inNamespace(NAMESPACE).withName(SECRET).delete();
+  }
+
   @Override
   public void close() {
     List.copyOf(replicas).forEach(this::stop);

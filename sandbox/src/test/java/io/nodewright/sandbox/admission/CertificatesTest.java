@@ -23,13 +23,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /// Certificates from the first one on, against a real API server (contract 08 §5 and §6).
 @Tag("sandbox")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CertificatesTest {
 
   private static final CertificateTimes LONG =
@@ -41,6 +44,11 @@ class CertificatesTest {
   CertificatesTest() throws IOException {}
 
   @AfterEach
+  void reset() {
+    cluster.reset();
+  }
+
+  @AfterAll
   void close() {
     cluster.close();
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -82,10 +83,25 @@ class KillDrillTest {
                     new Apply(BASE.formatted("") + ", " + slow(CAN_GO)),
                     List.of("base|1.0.0 config complete", "slow|1.0.0 config complete"))),
             new Step(new Delete(), List.of())),
-        new Scenario(
-            "a package is run again",
-            List.of(new Step(new Apply(BOTH), INSTALLED)),
-            new Step(new Rerun("tool"), INSTALLED)));
+        rerun());
+  }
+
+  private static Scenario rerun() {
+    return new Scenario(
+        "a package is run again",
+        List.of(new Step(new Apply(BOTH), INSTALLED)),
+        new Step(new Rerun("tool"), INSTALLED));
+  }
+
+  /// The short form, which CI runs.
+  @Test
+  void aRerunEndsTheSameAfterOneRound() throws IOException, InterruptedException {
+    String wanted = drill.undisturbed(rerun());
+    String found = drill.disturbed(rerun());
+    System.out.println(drill.kills().report());
+
+    assertEquals(wanted, found, () -> EndState.difference(wanted, found));
+    assertTrue(drill.kills().count() >= 8, drill.kills()::report);
   }
 
   @ParameterizedTest(name = "killed at each write: {0}")

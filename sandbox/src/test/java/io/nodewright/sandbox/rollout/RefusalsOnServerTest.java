@@ -12,14 +12,12 @@ import io.nodewright.operator.answer.Failure;
 import io.nodewright.operator.leadership.FencedClient;
 import io.nodewright.operator.leadership.WriteFence;
 import io.nodewright.sandbox.Sandbox;
-import io.nodewright.sandbox.SandboxOptions;
-import io.nodewright.sandbox.TestFolder;
-import java.io.IOException;
+import io.nodewright.sandbox.SharedControlPlane;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,17 +25,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// What a real API server answers to a write that came too late, and to one that it does not allow:
 /// both 422, and told apart.
 @Tag("sandbox")
+@ExtendWith(SharedControlPlane.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RefusalsOnServerTest {
 
   private static final int UNPROCESSABLE = 422;
 
-  private final TestFolder folder = new TestFolder();
   private final Sandbox sandbox;
   private final FencedClient client;
 
-  RefusalsOnServerTest() throws IOException {
-    sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
+  RefusalsOnServerTest(Sandbox sandbox) {
+    this.sandbox = sandbox;
     client = new FencedClient(sandbox.client(), WriteFence.open());
   }
 
@@ -55,12 +53,6 @@ class RefusalsOnServerTest {
                 .addToData("a", "old")
                 .build())
         .create();
-  }
-
-  @AfterAll
-  void close() {
-    sandbox.close();
-    folder.close();
   }
 
   static Stream<Arguments> answers() {

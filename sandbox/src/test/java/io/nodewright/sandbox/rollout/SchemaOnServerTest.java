@@ -7,43 +7,29 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.crd.SchemaRules;
 import io.nodewright.sandbox.Sandbox;
-import io.nodewright.sandbox.SandboxOptions;
-import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.SharedControlPlane;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What the API server itself refuses and accepts by the CRDs: contract 01 §6.2.
 @Tag("sandbox")
+@ExtendWith(SharedControlPlane.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SchemaOnServerTest {
 
   private static final int INVALID = 422;
 
-  private final TestFolder folder = new TestFolder();
   private final Sandbox sandbox;
 
-  SchemaOnServerTest() throws IOException {
-    sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
-  }
-
-  @BeforeAll
-  void install() throws IOException {
-    sandbox.installKinds();
-  }
-
-  @AfterAll
-  void close() {
-    sandbox.close();
-    folder.close();
+  SchemaOnServerTest(Sandbox sandbox) {
+    this.sandbox = sandbox;
   }
 
   static Stream<Arguments> rows() {

@@ -22,20 +22,18 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
 import io.nodewright.sandbox.Sandbox;
-import io.nodewright.sandbox.SandboxOptions;
-import io.nodewright.sandbox.TestFolder;
-import java.io.IOException;
+import io.nodewright.sandbox.SharedControlPlane;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Writes that were decided on what is no longer true, as a deposed leader or a late cache sends
 /// them: the real API server refuses each, and what is newer stays. A heartbeat is no such change.
 @Tag("sandbox")
+@ExtendWith(SharedControlPlane.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StaleWritesTest {
 
@@ -43,22 +41,10 @@ class StaleWritesTest {
   private static final int CONFLICT = 409;
   private static final int FAILED_TEST = 422;
 
-  private final TestFolder folder = new TestFolder();
   private final Sandbox sandbox;
 
-  StaleWritesTest() throws IOException {
-    sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
-  }
-
-  @BeforeAll
-  void install() throws IOException {
-    sandbox.installKinds();
-  }
-
-  @AfterAll
-  void close() {
-    sandbox.close();
-    folder.close();
+  StaleWritesTest(Sandbox sandbox) {
+    this.sandbox = sandbox;
   }
 
   @Test
