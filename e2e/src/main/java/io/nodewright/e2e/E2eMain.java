@@ -1,6 +1,6 @@
 package io.nodewright.e2e;
 
-import io.nodewright.e2e.cluster.Plugin;
+import io.nodewright.e2e.cluster.Distribution;
 import io.nodewright.e2e.cluster.RealCluster;
 import io.nodewright.e2e.cluster.TestImages;
 import io.nodewright.e2e.machine.Prerequisites;
@@ -17,6 +17,7 @@ import io.nodewright.e2e.story.Removal;
 import io.nodewright.e2e.story.Scrape;
 import io.nodewright.e2e.story.UpgradeInFlight;
 import io.nodewright.images.ImagesMain;
+import io.nodewright.images.process.ChildProcess;
 import io.nodewright.oci.image.ImageLayout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,9 +35,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "e2e",
     description = {
-      "Run the built images and the chart on real nodes of this computer: install, rollout,"
-          + " reboots",
-      "under a workload, upgrade in mid-rollout, permissions, uninstall. Needs root and Linux."
+      "Test the images, the packaged chart and the plugin archive on real kubelets on this machine.",
+      "Needs Linux and root."
     },
     mixinStandardHelpOptions = true)
 public final class E2eMain implements Callable<Integer> {
@@ -45,20 +45,21 @@ public final class E2eMain implements Callable<Integer> {
 
   @Option(
       names = "--nodes",
-      description = "How many nodes (default: ${DEFAULT-VALUE}).",
+      description = "Number of nodes (default: ${DEFAULT-VALUE}).",
       defaultValue = "3")
   private int nodes = 3;
 
   @Option(
       names = "--folder",
       paramLabel = "DIR",
-      description = "For all that the run has; logs stay there (default: ${DEFAULT-VALUE}).",
+      description =
+          "Working directory; emptied first, and keeps the logs (default: ${DEFAULT-VALUE}).",
       defaultValue = "/tmp/nodewright-e2e")
   private Path folder = Path.of("/tmp/nodewright-e2e");
 
   @Option(
       names = "--built",
-      description = "Take the images that are in target/images, and build none.")
+      description = "Use what is in target/images and dist instead of building it.")
   private boolean built;
 
   @Option(
@@ -66,8 +67,8 @@ public final class E2eMain implements Callable<Integer> {
       split = ",",
       paramLabel = "PART",
       description =
-          "Tell only these between install and uninstall: ${COMPLETION-CANDIDATES} (default: all,"
-              + " and only then is looked for grants that nothing used).")
+          "Run only these parts: ${COMPLETION-CANDIDATES}. The default runs all of them and also"
+              + " checks for unused RBAC permissions.")
   private List<Part> parts = List.of();
 
   private E2eMain() {}
@@ -87,7 +88,7 @@ public final class E2eMain implements Callable<Integer> {
     }
   }
 
-  /// Runs; exits with 0 when all was as it should be, and when it cannot run here.
+  /// Exits with 0 if every part passed, 1 if one failed, and 2 if this machine cannot run them.
   public static void main(String[] arguments) {
     if (System.getProperty("logback.configurationFile") == null) {
       System.setProperty("logback.configurationFile", "io/nodewright/sandbox/sandbox-logback.xml");
@@ -102,9 +103,9 @@ public final class E2eMain implements Callable<Integer> {
   public Integer call() {
     List<String> missing = Prerequisites.missing();
     if (!missing.isEmpty()) {
-      System.out.println("e2e: skipped, this computer cannot run real nodes. It lacks:");
-      missing.forEach(one -> System.out.println("  " + one));
-      return 0;
+      System.err.println("e2e: cannot run real nodes on this machine. It needs:");
+      missing.forEach(one -> System.err.println("  " + one));
+      return 2;
     }
     try {
       tell();
@@ -124,6 +125,7 @@ public final class E2eMain implements Callable<Integer> {
     Path images = project.resolve("target/images");
     Path binaries = RealCluster.programs(told.contains(Part.ALERTS));
     phases.run("images built", () -> images(images));
+    phases.run("archives built", () -> archives(project));
     ImageLayout agent = new ImageLayout(images.resolve("agent"));
     ImageLayout operator = new ImageLayout(images.resolve("operator"));
     try (RealCluster cluster = RealCluster.start(folder.toAbsolutePath(), binaries)) {
@@ -140,7 +142,9 @@ public final class E2eMain implements Callable<Integer> {
             cluster.push(operator, agent, List.of(FIRST, SECOND), project, others);
             return "";
           });
-      new Story(cluster, project, phases, told).tell();
+      Distribution release =
+          Distribution.install(project.resolve("dist"), cluster.folder().resolve("release"));
+      new Story(cluster, project, release, phases, told).tell();
     }
   }
 
@@ -150,6 +154,13 @@ public final class E2eMain implements Callable<Integer> {
       if (status != 0) {
         throw new IOException("the images could not be built");
       }
+    }
+    return "";
+  }
+
+  private String archives(Path project) throws IOException {
+    if (!built || !Files.isDirectory(project.resolve("dist"))) {
+      new ChildProcess(List.of(project.resolve("nodewright").toString(), "dist")).run();
     }
     return "";
   }
@@ -165,11 +176,13 @@ public final class E2eMain implements Callable<Integer> {
   ///
   /// @param cluster where
   /// @param project the project's folder
+  /// @param release the chart and the plugin under test
   /// @param phases tells of each
   /// @param parts what is told of all that may be
-  private record Story(RealCluster cluster, Path project, Phases phases, EnumSet<Part> parts) {
+  private record Story(
+      RealCluster cluster, Path project, Distribution release, Phases phases, EnumSet<Part> parts) {
     void tell() throws Exception {
-      Install install = new Install(cluster, project.resolve("chart"));
+      Install install = new Install(cluster, release.chart());
       phases.run(
           "chart installed",
           () -> {
@@ -206,7 +219,7 @@ public final class E2eMain implements Callable<Integer> {
         case AUTHORS ->
             phases.run(
                 "packages by their author",
-                () -> new Authors(cluster, project.resolve("samples"), new Plugin(project)).run());
+                () -> new Authors(cluster, project.resolve("samples"), release.plugin()).run());
         case BY_HAND -> phases.run("changes by hand", () -> new ByHand(cluster).run());
         case ALERTS -> {
           // Before the operators are stopped, which is one of the alerts' situations.

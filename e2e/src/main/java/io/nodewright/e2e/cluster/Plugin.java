@@ -6,24 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `kubectl nodewright` as it was built, started as a user starts it.
+/// `kubectl nodewright`, started as a user starts it.
 ///
-/// @param project the project's folder
-public record Plugin(Path project) {
-  /// Runs it and returns what it said.
+/// @param launcher the launcher script of an unpacked archive
+public record Plugin(Path launcher) {
+  /// Runs the plugin outside the checkout and returns its output.
   public String run(List<String> arguments) throws IOException {
-    Path built = project.resolve("cli/target");
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx192m",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                built.resolve("*") + ":" + built.resolve("lib/*"),
-                "io.nodewright.cli.CliMain"));
+    List<String> words = new ArrayList<>(List.of("env", "--chdir=/", launcher.toString()));
     words.addAll(arguments);
     return new ChildProcess(words).run();
   }

@@ -28,11 +28,11 @@ public final class Prerequisites {
   public static List<String> missing() {
     List<String> missing = new ArrayList<>();
     if (!System.getProperty("user.name").equals("root")) {
-      missing.add("root rights: nodes are made of mounts and network devices");
+      missing.add("root, to create mounts and network devices: run it with sudo");
     }
-    if (!Files.isDirectory(Path.of("/sys/fs/cgroup/memory"))) {
-      missing.add(
-          "cgroup v1, one hierarchy a controller: boot with systemd.unified_cgroup_hierarchy=0");
+    if (!Files.isWritable(Path.of("/sys/fs/cgroup/memory"))
+        && !Files.isWritable(Path.of("/sys/fs/cgroup/cgroup.subtree_control"))) {
+      missing.add("write access to cgroup v1 or v2 at /sys/fs/cgroup");
     }
     for (String program : PROGRAMS) {
       Optional<String> found = HostPrograms.find(program);

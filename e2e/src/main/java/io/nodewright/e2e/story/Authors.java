@@ -70,7 +70,7 @@ public record Authors(RealCluster cluster, Path samples, Plugin plugin) {
     all.apply(
         Files.readString(samples.resolve("resources/every-sample.yaml"))
             .replace(LOCAL, TestImages.repository("of") + "/"));
-    all.awaitComplete(NAME);
+    plugin.run(List.of("wait", NAME, "--timeout=8m", "--kubeconfig=" + cluster.kubeconfig()));
     SortedSet<String> missing = new TreeSet<>(LAID);
     missing.removeAll(HostTree.of(node).differsFrom(before));
     Wrong.unless(missing.isEmpty(), node.name() + ": these are not there: " + missing);

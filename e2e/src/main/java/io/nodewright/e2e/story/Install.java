@@ -12,7 +12,7 @@ import java.util.Map;
 /// The chart, installed with Helm.
 ///
 /// @param cluster where
-/// @param chart the chart's folder
+/// @param chart the packaged chart
 public record Install(RealCluster cluster, Path chart) {
   /// The release's namespace.
   public static final String NAMESPACE = "nodewright";
