@@ -16,6 +16,7 @@
     <cli.commit>unknown</cli.commit>
     <!-- Of the commit, so that equal sources give equal bytes. -->
     <cli.date>${project.build.outputTimestamp}</cli.date>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

@@ -10,6 +10,10 @@
   <name>NodeWright sandbox</name>
   <description>A whole cluster on one Linux computer.</description>
 
+  <properties>
+    <!-- Cluster tests mostly wait. -->
+    <test.forks>3</test.forks>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.nodewright</groupId>
@@ -24,28 +28,62 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.nodewright</groupId>
-      <artifactId>nodewright-api</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <!-- The conformance suite, which runs here against the real API server and Job controller. -->
-    <dependency>
-      <groupId>io.nodewright</groupId>
-      <artifactId>nodewright-simulation</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.nodewright</groupId>
-      <artifactId>nodewright-simulation</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
       <version>0.27.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <!-- The class path of ./nodewright demo and sandbox. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+  <profiles>
+    <profile>
+      <!-- Keeps the simulator and the test jars out of the build for the demo. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.nodewright</groupId>
+          <artifactId>nodewright-api</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <!-- The conformance suite, which runs here against the real API server and Job controller. -->
+        <dependency>
+          <groupId>io.nodewright</groupId>
+          <artifactId>nodewright-simulation</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.nodewright</groupId>
+          <artifactId>nodewright-simulation</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,0 +1,69 @@
+# shellcheck shell=bash
+# Runs Maven. MODULE/target/built has the start time of the last build that packaged MODULE.
+
+STARTED=$ROOT/target/started
+# Present while there are classes that were compiled without static analysis.
+UNCHECKED=$ROOT/target/unchecked
+
+commit() { git -C "$ROOT" log -1 --format="$1" 2>/dev/null || echo unknown; }
+
+# Every build begins here. A file that is edited during the build is newer than STARTED.
+start_build() {
+  MVN=$(find_maven)
+  mkdir -p "$ROOT/target"
+  touch "$STARTED"
+}
+
+maven() (
+  cd "$ROOT" || exit
+  export MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
+  "$MVN" --batch-mode --no-transfer-progress --threads 2 \
+    "-Dcli.commit=$(commit %h)" "-Dcli.date=$(commit %cs)" "$@"
+)
+
+# Directories count too, so that a deleted file causes a build.
+up_to_date() {
+  local stamp=$ROOT/$1/target/built
+  [ -f "$stamp" ] &&
+    [ -z "$(find "$ROOT"/pom.xml "$ROOT"/*/pom.xml "$ROOT"/*/src/main -newer "$stamp" -print -quit)" ]
+}
+
+mark_built() {
+  local module
+  for module; do touch -r "$STARTED" "$ROOT/$module/target/built"; done
+}
+
+# build MODULE...: packages the modules and their dependencies, without tests or checks.
+build() {
+  local module stale=() log=$ROOT/target/build.log
+  for module; do up_to_date "$module" || stale+=("$module"); done
+  ((${#stale[@]})) || return 0
+  start_build
+  note 'building (log: target/build.log)'
+  touch "$UNCHECKED"
+  if ! maven -Dquick --also-make --projects "$(IFS=, && echo "${stale[*]}")" package >"$log" 2>&1; then
+    tail -n 40 "$log" >&2
+    die 'the build failed; the full log is in target/build.log'
+  fi
+  mark_built "${stale[@]}"
+}
+
+# checked_build ARGUMENT...: formats, compiles with static analysis, and runs tests.
+checked_build() {
+  start_build
+  # Maven would consider those classes up to date and skip the analysis.
+  if [ -f "$UNCHECKED" ]; then
+    rm -rf "$ROOT"/*/target/{classes,generated-sources,maven-status} "$UNCHECKED"
+  fi
+  maven --fail-at-end "$@" verify
+}
+
+# Builds the plugin archives and the chart archive in dist/.
+dist() {
+  local tools
+  build cli sandbox
+  tools=$(install_tools)
+  rm -f "$ROOT"/dist/*.tgz
+  "$tools/helm" package "$ROOT/chart" --destination "$ROOT/dist" >&2
+  "$ROOT/tools/dist.sh"
+}

@@ -1,0 +1,43 @@
+# shellcheck shell=bash
+# Runs the linters and the test suites.
+
+lint() (
+  local shellcheck actionlint file scripts=()
+  shellcheck=$(find_linter shellcheck)
+  actionlint=$(find_linter actionlint)
+  cd "$ROOT" || exit
+  while IFS= read -r file; do
+    if head -n 1 "$file" | grep -qE '^#(!.*\b| shellcheck shell=)(ba)?sh$'; then scripts+=("$file"); fi
+  done < <(grep -rlIE '^#(!| shellcheck)' --exclude-dir={.git,target,dist} | grep -vxFf tools/shellcheck-exempt.txt)
+  "$shellcheck" --external-sources "${scripts[@]}"
+  "$actionlint" -shellcheck "$shellcheck" .github/workflows/*.yaml
+  note "${#scripts[@]} shell scripts and the workflow pass the linters"
+)
+
+# test_suite EXCLUDED-TAGS [MAVEN-ARGUMENT...]
+test_suite() {
+  local excluded=$1
+  shift
+  rm -rf "$ROOT"/*/target/surefire-reports
+  checked_build -Dexcluded.test.groups="$excluded" "$@"
+  if (($# == 0)); then mark_built bench cli sandbox; fi
+  "$ROOT/tools/skipped-tests" "$ROOT"
+}
+
+# selected_tests MAVEN-ARGUMENT...: runs tests regardless of their tags, one class at a time.
+selected_tests() {
+  checked_build -Dexcluded.test.groups= -Dsurefire.failIfNoSpecifiedTests=false -Dtest.forks=1 "$@"
+  "$ROOT/tools/skipped-tests" "$ROOT"
+}
+
+# kills [--short] [MAVEN-ARGUMENT...]
+kills() {
+  local method=endsTheSame
+  if [ "${1:-}" = --short ]; then
+    method=aRerunEndsTheSameAfterOneRound
+    shift
+  fi
+  rm -f "$ROOT/sandbox/target/kill-drill.txt"
+  selected_tests -pl sandbox -am "-Dtest=KillDrillTest#$method" "$@"
+  [ -s "$ROOT/sandbox/target/kill-drill.txt" ] || die 'the kill test did not run'
+}

@@ -1,0 +1,61 @@
+# shellcheck shell=bash
+# Finds the JDK, Maven and the linters, and installs the missing ones into the user's cache.
+
+# provision PACKAGE: prints the prefix of a conda package, or says how to get it.
+provision() {
+  local status=0
+  "$ROOT/tools/conda-install" "$1" || status=$?
+  ((status == 3)) || return "$status"
+  note "$1 is missing or has the wrong version. Run this command, then try again in a new shell:"
+  if [ "$(uname -sm)" = 'Linux x86_64' ]; then
+    echo '  bash <(curl -fsSL https://micro.mamba.pm/install.sh)' >&2
+    echo 'It installs micromamba, with which ./nodewright installs its tools without root.' >&2
+  elif command -v brew >/dev/null; then
+    echo "  brew install ${1/openjdk/openjdk@25}" >&2
+  elif command -v dnf >/dev/null; then
+    echo "  sudo dnf install ${1/openjdk/java-25-openjdk-devel}" >&2
+  else
+    echo "  sudo apt-get install ${1/openjdk/openjdk-25-jdk}" >&2
+  fi
+  return 1
+}
+
+is_jdk25() {
+  [ -x "$1/bin/javac" ] && grep -qs '^JAVA_VERSION="25' "$1/release"
+}
+
+# Exports JAVA_HOME.
+find_jdk() {
+  local candidate javac
+  javac=$(command -v javac || true)
+  for candidate in "${JAVA_HOME:-}" "${javac:+$(dirname "$(dirname "$(readlink -f "$javac")")")}" \
+    /usr/lib/jvm/*25* /opt/*25* "$HOME"/.sdkman/candidates/java/25* "$HOME"/.jdks/*25* \
+    /Library/Java/JavaVirtualMachines/*25*/Contents/Home; do
+    if [ -n "$candidate" ] && is_jdk25 "$candidate"; then
+      export JAVA_HOME=$candidate
+      return
+    fi
+  done
+  JAVA_HOME=$(provision openjdk)/lib/jvm
+  export JAVA_HOME
+}
+
+# Prints the path of Maven 3.8 or later.
+find_maven() {
+  local prefix
+  if [[ $(cd / && mvn --batch-mode --version 2>/dev/null) =~ Maven\ (3\.([89]|[1-9][0-9])|4) ]]; then
+    command -v mvn
+  else
+    prefix=$(provision maven) && echo "$prefix/bin/mvn"
+  fi
+}
+
+# find_linter NAME: prefers the pinned version, because findings differ between versions.
+find_linter() {
+  local prefix
+  if prefix=$("$ROOT/tools/conda-install" "$1"); then
+    echo "$prefix/bin/$1"
+  else
+    command -v "$1" || provision "$1"
+  fi
+}
