@@ -19,11 +19,11 @@ spec:
             spec:
               properties:
                 compartments:
-                  description: Named groups of nodes; their order has no meaning.
+                  description: Groups of nodes that roll out independently and in parallel.
                   items:
                     properties:
                       budget:
-                        description: Ceiling.
+                        description: Batch size when no strategy is set. Does not cap a strategy. Set either count or percent.
                         properties:
                           count:
                             description: Number of nodes.
@@ -31,19 +31,19 @@ spec:
                             minimum: 1.0
                             type: integer
                           percent:
-                            description: Share of the compartment's nodes.
+                            description: "Percentage of the compartment's nodes, rounded down, but at least one node."
                             format: int32
                             maximum: 100.0
                             minimum: 1.0
                             type: integer
                         type: object
                       name:
-                        description: Unique name.
+                        description: Name of the compartment. Must be unique in the policy.
                         minLength: 1
                         type: string
                         maxLength: 253
                       selector:
-                        description: "Nodes of the compartment, by their labels. Empty selects every node."
+                        description: Selects the compartment's nodes. An empty selector matches every node.
                         properties:
                           matchExpressions:
                             items:
@@ -75,94 +75,94 @@ spec:
                         type: object
                         x-kubernetes-map-type: atomic
                       strategy:
-                        description: How its batches grow; absent for budget only.
+                        description: "Batch sizes and failure handling. Set one of fixed, linear and exponential."
                         properties:
                           exponential:
-                            description: Batches that grow by a factor.
+                            description: The batch size is multiplied by growthFactor.
                             properties:
                               batchThreshold:
-                                description: "Share of a batch, in percent, that must succeed for it to pass."
+                                description: Percentage of a batch's nodes that must complete for the batch to succeed. Defaults to 100.
                                 format: int32
                                 maximum: 100.0
                                 minimum: 1.0
                                 type: integer
                               failureThreshold:
-                                description: Failed batches in a row that stop the compartment; unset for never.
+                                description: Number of consecutive failed batches that stops the compartment. Unset means no threshold.
                                 format: int32
                                 minimum: 1.0
                                 type: integer
                                 nullable: true
                               growthFactor:
-                                description: "Factor after a passed batch, divisor after a failed one."
+                                description: Multiplies the batch size after a success and divides it after a failure. Defaults to 2.
                                 format: int32
                                 minimum: 2.0
                                 type: integer
                               initialBatch:
-                                description: Size of the first batch.
+                                description: Size of the first batch. Defaults to 1.
                                 format: int32
                                 minimum: 1.0
                                 type: integer
                               safetyLimit:
-                                description: Progress in percent from which failures no longer stop or shrink the rollout.
+                                description: Percentage of finished nodes from which failures no longer stop the rollout or shrink batches. Defaults to 50.
                                 format: int32
                                 maximum: 100.0
                                 minimum: 1.0
                                 type: integer
                             type: object
                           fixed:
-                            description: Batches of one size.
+                            description: Every batch has initialBatch nodes.
                             properties:
                               batchThreshold:
-                                description: "Share of a batch, in percent, that must succeed for it to pass."
+                                description: Percentage of a batch's nodes that must complete for the batch to succeed. Defaults to 100.
                                 format: int32
                                 maximum: 100.0
                                 minimum: 1.0
                                 type: integer
                               failureThreshold:
-                                description: Failed batches in a row that stop the compartment; unset for never.
+                                description: Number of consecutive failed batches that stops the compartment. Unset means no threshold.
                                 format: int32
                                 minimum: 1.0
                                 type: integer
                                 nullable: true
                               initialBatch:
-                                description: Size of the first batch.
+                                description: Size of the first batch. Defaults to 1.
                                 format: int32
                                 minimum: 1.0
                                 type: integer
                               safetyLimit:
-                                description: Progress in percent from which failures no longer stop or shrink the rollout.
+                                description: Percentage of finished nodes from which failures no longer stop the rollout or shrink batches. Defaults to 50.
                                 format: int32
                                 maximum: 100.0
                                 minimum: 1.0
                                 type: integer
                             type: object
                           linear:
-                            description: Batches that grow by a step.
+                            description: The batch size grows by delta.
                             properties:
                               batchThreshold:
-                                description: "Share of a batch, in percent, that must succeed for it to pass."
+                                description: Percentage of a batch's nodes that must complete for the batch to succeed. Defaults to 100.
                                 format: int32
                                 maximum: 100.0
                                 minimum: 1.0
                                 type: integer
                               delta:
-                                description: Nodes added after a passed batch and taken away after a failed one.
+                                description: Added to the batch size after a success and subtracted after a failure. Defaults to 1.
                                 format: int32
                                 minimum: 1.0
                                 type: integer
                               failureThreshold:
-                                description: Failed batches in a row that stop the compartment; unset for never.
+                                description: Number of consecutive failed batches that stops the compartment. Unset means no threshold.
                                 format: int32
                                 minimum: 1.0
                                 type: integer
                                 nullable: true
                               initialBatch:
-                                description: Size of the first batch.
+                                description: Size of the first batch. Defaults to 1.
                                 format: int32
                                 minimum: 1.0
                                 type: integer
                               safetyLimit:
-                                description: Progress in percent from which failures no longer stop or shrink the rollout.
+                                description: Percentage of finished nodes from which failures no longer stop the rollout or shrink batches. Defaults to 50.
                                 format: int32
                                 maximum: 100.0
                                 minimum: 1.0
@@ -192,11 +192,11 @@ spec:
                         message: "exactly one of fixed, linear, or exponential must be set"
                       - rule: "!has(self.selector.matchExpressions) || self.selector.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))"
                         fieldPath: .selector
-                        messageExpression: "'compartment \"' + self.name + '\" has invalid selector: operators are In, NotIn with values, Exists, DoesNotExist without'"
+                        messageExpression: "'compartment \"' + self.name + '\" has invalid selector: use In or NotIn with values, or Exists or DoesNotExist without values'"
                         message: a compartment has invalid selector
                       - rule: "!has(self.selector.matchLabels) || self.selector.matchLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.selector.matchLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                         fieldPath: .selector
-                        messageExpression: "'compartment \"' + self.name + '\" has invalid selector: a key or value is none of a label'"
+                        messageExpression: "'compartment \"' + self.name + '\" has invalid selector: invalid label key or value'"
                         message: a compartment has invalid selector
                   type: array
                   maxItems: 64
@@ -211,7 +211,7 @@ spec:
                   description: Budget and strategy of the nodes that no compartment matches.
                   properties:
                     budget:
-                      description: Ceiling of the nodes that no compartment matches.
+                      description: Batch size when no strategy is set. Does not cap a strategy. Either count or percent is required.
                       properties:
                         count:
                           description: Number of nodes.
@@ -220,7 +220,7 @@ spec:
                           type: integer
                           maximum: 2147483647
                         percent:
-                          description: Share of the compartment's nodes.
+                          description: "Percentage of the compartment's nodes, rounded down, but at least one node."
                           format: int32
                           maximum: 100.0
                           minimum: 1.0
@@ -232,94 +232,94 @@ spec:
                         - rule: '!(has(self.percent) && has(self.count))'
                           message: "default budget: percent and count are mutually exclusive"
                     strategy:
-                      description: How their batches grow; absent for budget only.
+                      description: "Batch sizes and failure handling. Set one of fixed, linear and exponential."
                       properties:
                         exponential:
-                          description: Batches that grow by a factor.
+                          description: The batch size is multiplied by growthFactor.
                           properties:
                             batchThreshold:
-                              description: "Share of a batch, in percent, that must succeed for it to pass."
+                              description: Percentage of a batch's nodes that must complete for the batch to succeed. Defaults to 100.
                               format: int32
                               maximum: 100.0
                               minimum: 1.0
                               type: integer
                             failureThreshold:
-                              description: Failed batches in a row that stop the compartment; unset for never.
+                              description: Number of consecutive failed batches that stops the compartment. Unset means no threshold.
                               format: int32
                               minimum: 1.0
                               type: integer
                               nullable: true
                             growthFactor:
-                              description: "Factor after a passed batch, divisor after a failed one."
+                              description: Multiplies the batch size after a success and divides it after a failure. Defaults to 2.
                               format: int32
                               minimum: 2.0
                               type: integer
                             initialBatch:
-                              description: Size of the first batch.
+                              description: Size of the first batch. Defaults to 1.
                               format: int32
                               minimum: 1.0
                               type: integer
                             safetyLimit:
-                              description: Progress in percent from which failures no longer stop or shrink the rollout.
+                              description: Percentage of finished nodes from which failures no longer stop the rollout or shrink batches. Defaults to 50.
                               format: int32
                               maximum: 100.0
                               minimum: 1.0
                               type: integer
                           type: object
                         fixed:
-                          description: Batches of one size.
+                          description: Every batch has initialBatch nodes.
                           properties:
                             batchThreshold:
-                              description: "Share of a batch, in percent, that must succeed for it to pass."
+                              description: Percentage of a batch's nodes that must complete for the batch to succeed. Defaults to 100.
                               format: int32
                               maximum: 100.0
                               minimum: 1.0
                               type: integer
                             failureThreshold:
-                              description: Failed batches in a row that stop the compartment; unset for never.
+                              description: Number of consecutive failed batches that stops the compartment. Unset means no threshold.
                               format: int32
                               minimum: 1.0
                               type: integer
                               nullable: true
                             initialBatch:
-                              description: Size of the first batch.
+                              description: Size of the first batch. Defaults to 1.
                               format: int32
                               minimum: 1.0
                               type: integer
                             safetyLimit:
-                              description: Progress in percent from which failures no longer stop or shrink the rollout.
+                              description: Percentage of finished nodes from which failures no longer stop the rollout or shrink batches. Defaults to 50.
                               format: int32
                               maximum: 100.0
                               minimum: 1.0
                               type: integer
                           type: object
                         linear:
-                          description: Batches that grow by a step.
+                          description: The batch size grows by delta.
                           properties:
                             batchThreshold:
-                              description: "Share of a batch, in percent, that must succeed for it to pass."
+                              description: Percentage of a batch's nodes that must complete for the batch to succeed. Defaults to 100.
                               format: int32
                               maximum: 100.0
                               minimum: 1.0
                               type: integer
                             delta:
-                              description: Nodes added after a passed batch and taken away after a failed one.
+                              description: Added to the batch size after a success and subtracted after a failure. Defaults to 1.
                               format: int32
                               minimum: 1.0
                               type: integer
                             failureThreshold:
-                              description: Failed batches in a row that stop the compartment; unset for never.
+                              description: Number of consecutive failed batches that stops the compartment. Unset means no threshold.
                               format: int32
                               minimum: 1.0
                               type: integer
                               nullable: true
                             initialBatch:
-                              description: Size of the first batch.
+                              description: Size of the first batch. Defaults to 1.
                               format: int32
                               minimum: 1.0
                               type: integer
                             safetyLimit:
-                              description: Progress in percent from which failures no longer stop or shrink the rollout.
+                              description: Percentage of finished nodes from which failures no longer stop the rollout or shrink batches. Defaults to 50.
                               format: int32
                               maximum: 100.0
                               minimum: 1.0
@@ -335,12 +335,12 @@ spec:
                       message: "default budget: exactly one of percent or count must be set"
                 resetBatchStateOnCompletion:
                   default: true
-                  description: Whether batch counters start over on completion or on a change of a package version.
+                  description: Reset the batch state when a rollout completes or a package version changes.
                   type: boolean
               required:
                 - default
               type: object
-              description: What is wanted.
+              description: Desired state.
             apiVersion:
               type: string
             kind:
@@ -348,6 +348,6 @@ spec:
             metadata:
               type: object
           type: object
-          description: Says how a rollout goes through groups of nodes.
+          description: A DeploymentPolicy controls the batch sizes and failure handling of rollouts.
       served: true
       storage: true

@@ -18,13 +18,13 @@ schema:
   nodewrights.nodewright.nvidia.com:
     - at: [""]
       add:
-        description: Says what is done on which hosts, and how fast.
+        description: A NodeWright installs packages on the hosts of selected nodes.
         properties:
           apiVersion: {type: string}
           kind: {type: string}
           metadata: {type: object}
-          spec: {description: What is wanted.}
-          status: {description: What was found and done; written by the operator alone.}
+          spec: {description: Desired state.}
+          status: {description: Progress of the rollout as observed by the operator.}
 
     - at: [spec.nodeSelectors, spec.podNonInterruptLabels]
       add:
@@ -113,7 +113,7 @@ schema:
     # What admission says of a single object (contract 01 section 6), as far as an expression can, so that it
     # holds while nobody answers the webhooks. Bounds are there for the estimate of an expression's cost; no
     # real object meets one. A rule that looks at more than the field that it is about lets be what was wrong
-    # before: an object that was stored earlier can still be changed (docs/decisions).
+    # before: an object that was stored earlier can still be changed (docs/development/design/admission.md).
 
     - at: [spec.priority, spec.interruptionBudget.count]
       add: {maximum: 2147483647}
@@ -199,16 +199,16 @@ schema:
               !has(self.matchExpressions) || self.matchExpressions.all(e,
               e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0
               : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))
-            message: "pod non-interrupt labels are not valid: operators are In, NotIn with values, Exists, DoesNotExist without"
+            message: "pod non-interrupt labels are not valid: use In or NotIn with values, or Exists or DoesNotExist without values"
           - rule: >-
               !has(self.matchExpressions) || self.matchExpressions.all(e,
               e.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
-            message: "pod non-interrupt labels are not valid: a key is none of a label"
+            message: "pod non-interrupt labels are not valid: invalid label key"
           - rule: >-
               !has(self.matchLabels) || self.matchLabels.all(k,
               k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
               && self.matchLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))
-            message: "pod non-interrupt labels are not valid: a key or value is none of a label"
+            message: "pod non-interrupt labels are not valid: invalid label key or value"
 
     - at: [spec.nodeSelectors] # V5
       add:
@@ -217,16 +217,16 @@ schema:
               !has(self.matchExpressions) || self.matchExpressions.all(e,
               e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0
               : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))
-            message: "node selectors are not valid: operators are In, NotIn with values, Exists, DoesNotExist without"
+            message: "node selectors are not valid: use In or NotIn with values, or Exists or DoesNotExist without values"
           - rule: >-
               !has(self.matchExpressions) || self.matchExpressions.all(e,
               e.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
-            message: "node selectors are not valid: a key is none of a label"
+            message: "node selectors are not valid: invalid label key"
           - rule: >-
               !has(self.matchLabels) || self.matchLabels.all(k,
               k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
               && self.matchLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))
-            message: "node selectors are not valid: a key or value is none of a label"
+            message: "node selectors are not valid: invalid label key or value"
 
     - at: [spec.packages.*.version]
       add: {maxLength: 256}
@@ -309,13 +309,13 @@ schema:
         maxLength: 1024
         x-kubernetes-validations:
           - rule: "!self.contains('@')" # V11
-            messageExpression: "'image \"' + self + '\" contains an inline digest; put it into containerSHA'"
-            message: contains an inline digest; put it into containerSHA
+            messageExpression: "'image \"' + self + '\" contains an inline digest; move it to containerSHA'"
+            message: contains an inline digest; move it to containerSHA
           - rule: "!self.split('@')[0].matches(':[^/]*$')" # V12
             messageExpression: >-
               'image "' + self + "\" contains an inline tag '" + self.split('@')[0].split(':')[self.split('@')[0].split(':').size() - 1]
-              + "'; the version is the tag"
-            message: contains an inline tag; the version is the tag
+              + "'; remove it, because version is used as the tag"
+            message: contains an inline tag; remove it, because version is used as the tag
 
     - at:
         - spec.packages.*.resources.cpuRequest
@@ -337,12 +337,12 @@ schema:
   deploymentpolicies.nodewright.nvidia.com:
     - at: [""]
       add:
-        description: Says how a rollout goes through groups of nodes.
+        description: A DeploymentPolicy controls the batch sizes and failure handling of rollouts.
         properties:
           apiVersion: {type: string}
           kind: {type: string}
           metadata: {type: object}
-          spec: {description: What is wanted.}
+          spec: {description: Desired state.}
           status: null # the generator adds one to every kind
 
     - at: ["spec.compartments[].selector"]
@@ -430,14 +430,14 @@ schema:
               : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))
             fieldPath: .selector
             messageExpression: >-
-              'compartment "' + self.name + '" has invalid selector: operators are In, NotIn with values, Exists, DoesNotExist without'
+              'compartment "' + self.name + '" has invalid selector: use In or NotIn with values, or Exists or DoesNotExist without values'
             message: a compartment has invalid selector
           - rule: >-
               !has(self.selector.matchLabels) || self.selector.matchLabels.all(k,
               k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
               && self.selector.matchLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))
             fieldPath: .selector
-            messageExpression: "'compartment \"' + self.name + '\" has invalid selector: a key or value is none of a label'"
+            messageExpression: "'compartment \"' + self.name + '\" has invalid selector: invalid label key or value'"
             message: a compartment has invalid selector
 
     - at: [spec.compartments]

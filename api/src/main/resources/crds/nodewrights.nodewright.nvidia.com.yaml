@@ -19,7 +19,7 @@ spec:
             spec:
               properties:
                 additionalTolerations:
-                  description: "Tolerations of every pod of this resource, beside the built-in ones."
+                  description: Extra tolerations for package pods. Nodes with a taint that is not tolerated are blocked.
                   items:
                     properties:
                       effect:
@@ -37,17 +37,17 @@ spec:
                   type: array
                 autoTaintNewNodes:
                   default: false
-                  description: Whether new nodes get the runtime-required taint. Needs runtimeRequired.
+                  description: Add the runtime-required taint to nodes that no NodeWright has managed yet. Requires runtimeRequired.
                   type: boolean
                 deploymentPolicy:
-                  description: Name of the DeploymentPolicy that replaces the budget.
+                  description: Name of an existing DeploymentPolicy. Cannot be combined with interruptionBudget.
                   type: string
                 deploymentPolicyOptions:
-                  description: What this resource overrides of the named policy.
+                  description: Overrides settings of the DeploymentPolicy for this NodeWright.
                   properties:
                     resetBatchStateOnCompletion:
                       default: true
-                      description: Whether batch counters start over on completion or on a change of a package version.
+                      description: Reset the batch state when a rollout completes or a package version changes.
                       type: boolean
                   type: object
                 drainConfig:
@@ -55,21 +55,21 @@ spec:
                   properties:
                     deleteEmptyDirData:
                       default: true
-                      description: "Whether pods with an emptyDir volume may go; if not, they block the drain."
+                      description: "Evict pods that use emptyDir volumes. If false, such pods block the drain."
                       type: boolean
                       nullable: true
                     disableEviction:
                       default: false
-                      description: Delete pods instead of evicting them; PodDisruptionBudgets are then not asked.
+                      description: Delete pods instead of evicting them. This bypasses PodDisruptionBudgets.
                       type: boolean
                       nullable: true
                     force:
                       default: true
-                      description: "Whether pods without a controller may go; if not, they block the drain."
+                      description: "Evict pods that have no controller. If false, such pods block the drain."
                       type: boolean
                       nullable: true
                     gracePeriod:
-                      description: "Termination grace of each pod, such as 30s; unset for the pod's own, 0 for at once."
+                      description: "Overrides the termination grace period of evicted pods, such as 30s. 0s terminates them immediately."
                       type: string
                       nullable: true
                       maxLength: 64
@@ -81,11 +81,11 @@ spec:
                           message: drainConfig.gracePeriod must be greater than or equal to 0
                     ignoreDaemonSets:
                       default: true
-                      description: Leave pods of DaemonSets alone.
+                      description: Do not evict DaemonSet pods.
                       type: boolean
                       nullable: true
                     timeout:
-                      description: "Bound of the whole drain, such as 10m; 0 or unset for none. When it is over, the node is erroring."
+                      description: "Time after which an unfinished drain marks the node erroring, such as 10m. Unset or 0s waits indefinitely."
                       type: string
                       nullable: true
                       maxLength: 64
@@ -97,7 +97,7 @@ spec:
                           message: drainConfig.timeout must be greater than or equal to 0
                   type: object
                 interruptionBudget:
-                  description: How many matching nodes are worked on at once. Unset for all.
+                  description: How many nodes may be in progress at once. Set either count or percent. Defaults to all selected nodes.
                   properties:
                     count:
                       description: Number of nodes; 0 behaves as 1.
@@ -107,7 +107,7 @@ spec:
                       nullable: true
                       maximum: 2147483647
                     percent:
-                      description: "Share of the matching nodes, rounded down; one node is always admitted."
+                      description: "Percentage of the selected nodes, rounded down, but at least one node."
                       format: int32
                       maximum: 100.0
                       minimum: 0.0
@@ -118,7 +118,7 @@ spec:
                     - rule: '!(has(self.percent) && dyn(self.percent) != null && has(self.count) && dyn(self.count) != null)'
                       message: both percent and count can not be set at the same time
                 nodeSelectors:
-                  description: "Nodes that this is for, by their labels. Empty selects every node."
+                  description: Selects the nodes to manage. An empty selector matches every node.
                   properties:
                     matchExpressions:
                       items:
@@ -151,27 +151,27 @@ spec:
                   x-kubernetes-map-type: atomic
                   x-kubernetes-validations:
                     - rule: "!has(self.matchExpressions) || self.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))"
-                      message: "node selectors are not valid: operators are In, NotIn with values, Exists, DoesNotExist without"
+                      message: "node selectors are not valid: use In or NotIn with values, or Exists or DoesNotExist without values"
                     - rule: "!has(self.matchExpressions) || self.matchExpressions.all(e, e.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))"
-                      message: "node selectors are not valid: a key is none of a label"
+                      message: "node selectors are not valid: invalid label key"
                     - rule: "!has(self.matchLabels) || self.matchLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.matchLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
-                      message: "node selectors are not valid: a key or value is none of a label"
+                      message: "node selectors are not valid: invalid label key or value"
                 packages:
                   additionalProperties:
                     properties:
                       agentImageOverride:
-                        description: Full reference of the agent image for this package alone.
+                        description: "Agent image for this package, including its tag or digest."
                         type: string
                       configInterrupts:
                         additionalProperties:
                           properties:
                             services:
-                              description: systemd units that an interrupt of type service restarts.
+                              description: systemd units to restart when type is service.
                               items:
                                 type: string
                               type: array
                             type:
-                              description: What has to happen on the host.
+                              description: Kind of interrupt to run on the host.
                               type: string
                               enum:
                                 - service
@@ -181,24 +181,24 @@ spec:
                           required:
                             - type
                           type: object
-                        description: "Interrupt by configMap key, or by glob with *, that runs when such a key changes."
+                        description: "Interrupts to run when a configMap key changes, keyed by that key. * is a wildcard."
                         type: object
                         maxProperties: 1024
                       configMap:
                         additionalProperties:
                           type: string
-                        description: Config files by key.
+                        description: "Configuration files, keyed by file name. Editing them reruns the config stage."
                         type: object
                         maxProperties: 1024
                       containerSHA:
-                        description: Digest that is pulled instead of the tag.
+                        description: Image digest (sha256:...) to pull instead of the version tag.
                         pattern: "^sha256:[0-9a-f]{64}$"
                         type: string
                       dependsOn:
                         additionalProperties:
                           type: string
                           maxLength: 256
-                        description: Version by name of the packages here that must be complete first.
+                        description: "Packages in this spec that must complete on a node first, as name: version."
                         type: object
                         maxProperties: 64
                         x-kubernetes-validations:
@@ -206,7 +206,7 @@ spec:
                             messageExpression: "'DependsOn version is empty for [' + self.filter(d, size(self[d]) == 0)[0] + ']'"
                             message: DependsOn version is empty
                       env:
-                        description: "Environment of the package's containers, before the operator's own variables."
+                        description: Environment variables for the package's steps. The operator's own variables take precedence.
                         items:
                           properties:
                             name:
@@ -286,7 +286,7 @@ spec:
                             - name
                         type: array
                       gracefulShutdown:
-                        description: "Termination grace of the package's pods, such as 5m."
+                        description: "Termination grace period of the package's pods, such as 5m."
                         type: string
                         maxLength: 64
                         x-kubernetes-validations:
@@ -302,21 +302,21 @@ spec:
                         maxLength: 1024
                         x-kubernetes-validations:
                           - rule: '!self.contains(''@'')'
-                            messageExpression: '''image "'' + self + ''" contains an inline digest; put it into containerSHA'''
-                            message: contains an inline digest; put it into containerSHA
+                            messageExpression: '''image "'' + self + ''" contains an inline digest; move it to containerSHA'''
+                            message: contains an inline digest; move it to containerSHA
                           - rule: "!self.split('@')[0].matches(':[^/]*$')"
-                            messageExpression: "'image \"' + self + \"\\\" contains an inline tag '\" + self.split('@')[0].split(':')[self.split('@')[0].split(':').size() - 1] + \"'; the version is the tag\""
-                            message: contains an inline tag; the version is the tag
+                            messageExpression: "'image \"' + self + \"\\\" contains an inline tag '\" + self.split('@')[0].split(':')[self.split('@')[0].split(':').size() - 1] + \"'; remove it, because version is used as the tag\""
+                            message: "contains an inline tag; remove it, because version is used as the tag"
                       interrupt:
-                        description: Interrupt after config. Its presence makes nodes cordon and drain first.
+                        description: "Reboot or restart to run after an install, upgrade or uninstall. The node is cordoned and drained first."
                         properties:
                           services:
-                            description: systemd units that an interrupt of type service restarts.
+                            description: systemd units to restart when type is service.
                             items:
                               type: string
                             type: array
                           type:
-                            description: What has to happen on the host.
+                            description: Kind of interrupt to run on the host.
                             type: string
                             enum:
                               - service
@@ -327,12 +327,12 @@ spec:
                           - type
                         type: object
                       name:
-                        description: "Leave out: the key of the package is its name."
+                        description: Do not set. A package is named by its key in spec.packages.
                         maxLength: 43
                         pattern: "^[a-z][-a-z0-9]{0,41}[a-z]$"
                         type: string
                       resources:
-                        description: "Requests and limits of the package's containers: all four or none."
+                        description: Requests and limits of the package's containers. Set all four fields or none.
                         properties:
                           cpuLimit:
                             description: CPU limit of each container.
@@ -368,7 +368,7 @@ spec:
                             maxLength: 64
                         type: object
                       stageTimeout:
-                        description: "Bound of one attempt of a stage, such as 30m; 0 for none. An interrupt stage is bound as a whole."
+                        description: "Timeout for one attempt at a stage, or for a whole interrupt, such as 30m. 0s disables it. Defaults to the operator's JOB_STAGE_TIMEOUT."
                         type: string
                         maxLength: 64
                         x-kubernetes-validations:
@@ -378,15 +378,15 @@ spec:
                           - rule: "!self.startsWith('-') || !self.matches('[1-9]')"
                             message: stageTimeout must be greater than or equal to 0
                       uninstall:
-                        description: Explicit uninstall.
+                        description: Controls removal of the package from hosts.
                         properties:
                           apply:
                             default: false
-                            description: Run the uninstall on every target node; back to false cancels it.
+                            description: Uninstall the package from all selected nodes. Requires enabled. Setting it back to false reinstalls the package.
                             type: boolean
                           enabled:
                             default: false
-                            description: Whether the package ships uninstall scripts.
+                            description: The package has uninstall steps. They also run when the NodeWright is deleted.
                             type: boolean
                         required:
                           - apply
@@ -397,7 +397,7 @@ spec:
                             fieldPath: .apply
                             message: uninstall.apply requires uninstall.enabled to be true
                       version:
-                        description: "Semantic version; it is also the tag of the image, and orders upgrades and downgrades."
+                        description: "Semantic version of the package, also used as the image tag. Raising it starts an upgrade."
                         type: string
                         maxLength: 256
                     required:
@@ -408,7 +408,7 @@ spec:
                       - rule: "!has(self.configInterrupts) || self.configInterrupts.all(k, k.contains('*') || (has(self.configMap) && k in self.configMap))"
                         messageExpression: "\"error config interrupt for key that doesn't exist: \" + self.configInterrupts.filter(k, !k.contains('*') && !(has(self.configMap) && k in self.configMap))[0]"
                         message: error config interrupt for key that doesn't exist
-                  description: The packages by name.
+                  description: "Packages to install, keyed by name."
                   type: object
                   maxProperties: 128
                   x-kubernetes-validations:
@@ -429,7 +429,7 @@ spec:
                       messageExpression: "'error graph is not valid, cycle: [' + self.filter(p, has(self[p].dependsOn) && self[p].dependsOn.exists(d, d in self && has(self[d].dependsOn) && p in self[d].dependsOn)).map(p, self[p].dependsOn.filter(d, d in self && has(self[d].dependsOn) && p in self[d].dependsOn).map(d, d == p ? p + '|' + self[p].version : p < d ? p + '|' + self[p].version + ' ' + d + '|' + self[d].version : d + '|' + self[d].version + ' ' + p + '|' + self[p].version)[0])[0] + ']'"
                       message: "error graph is not valid, cycle"
                 podNonInterruptLabels:
-                  description: Pods that must have left a node before its drain starts. Empty protects none.
+                  description: "Selects pods that are never evicted. A drain waits for them to finish, with no timeout. An empty selector matches no pods."
                   properties:
                     matchExpressions:
                       items:
@@ -462,39 +462,39 @@ spec:
                   x-kubernetes-map-type: atomic
                   x-kubernetes-validations:
                     - rule: "!has(self.matchExpressions) || self.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))"
-                      message: "pod non-interrupt labels are not valid: operators are In, NotIn with values, Exists, DoesNotExist without"
+                      message: "pod non-interrupt labels are not valid: use In or NotIn with values, or Exists or DoesNotExist without values"
                     - rule: "!has(self.matchExpressions) || self.matchExpressions.all(e, e.key.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))"
-                      message: "pod non-interrupt labels are not valid: a key is none of a label"
+                      message: "pod non-interrupt labels are not valid: invalid label key"
                     - rule: "!has(self.matchLabels) || self.matchLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.matchLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
-                      message: "pod non-interrupt labels are not valid: a key or value is none of a label"
+                      message: "pod non-interrupt labels are not valid: invalid label key or value"
                 priority:
                   default: 200
-                  description: "Order across NodeWrights: lower runs first, then the name decides."
+                  description: Position among the NodeWrights on a node. Lower values run first; ties are ordered by name.
                   format: int32
                   minimum: 1.0
                   type: integer
                   maximum: 2147483647
                 runtimeRequired:
                   default: false
-                  description: Whether a node keeps the runtime-required taint until it is complete here.
+                  description: Keep the runtime-required taint on each node until this NodeWright is complete there.
                   type: boolean
                 runtimeRequiredCordonAfter:
                   default: false
-                  description: Whether a node is cordoned when that taint is removed. Needs runtimeRequired.
+                  description: Cordon each node when its runtime-required taint is removed. Requires runtimeRequired.
                   type: boolean
                 sequencing:
                   default: node
-                  description: "node: each node moves on by itself. all: nothing later starts anywhere until every node here is complete."
+                  description: "When later NodeWrights may start: on each node as it completes this one (node), or after all selected nodes have (all)."
                   type: string
                   enum:
                     - all
                     - node
                 serial:
                   default: false
-                  description: One package at a time on each node.
+                  description: Run one package at a time on each node. Does not limit the number of nodes.
                   type: boolean
               type: object
-              description: What is wanted.
+              description: Desired state.
               x-kubernetes-validations:
                 - rule: '!(has(self.deploymentPolicy) && size(self.deploymentPolicy) > 0 && has(self.interruptionBudget) && ((has(self.interruptionBudget.percent) && dyn(self.interruptionBudget.percent) != null) || (has(self.interruptionBudget.count) && dyn(self.interruptionBudget.count) != null))) || (oldSelf.hasValue() && has(oldSelf.value().deploymentPolicy) && size(oldSelf.value().deploymentPolicy) > 0 && has(oldSelf.value().interruptionBudget) && ((has(oldSelf.value().interruptionBudget.percent) && dyn(oldSelf.value().interruptionBudget.percent) != null) || (has(oldSelf.value().interruptionBudget.count) && dyn(oldSelf.value().interruptionBudget.count) != null)))'
                   optionalOldSelf: true
@@ -506,18 +506,18 @@ spec:
                   additionalProperties:
                     properties:
                       batchState:
-                        description: Memory of the batches; absent without a strategy.
+                        description: Batch progress. Absent if the compartment has no strategy.
                         properties:
                           completedNodes:
                             description: "Nodes that completed, over all batches."
                             format: int32
                             type: integer
                           consecutiveFailures:
-                            description: Failed batches in a row.
+                            description: Number of consecutive failed batches.
                             format: int32
                             type: integer
                           currentBatch:
-                            description: "Number of the batch that runs or comes next, from 1."
+                            description: "Number of the current or next batch, starting at 1."
                             format: int32
                             type: integer
                           currentBatchNodes:
@@ -530,10 +530,10 @@ spec:
                             format: int32
                             type: integer
                           lastBatchFailed:
-                            description: Whether that batch missed its pass mark.
+                            description: Whether the last evaluated batch fell below batchThreshold.
                             type: boolean
                           lastBatchSize:
-                            description: Nodes of the last evaluated batch.
+                            description: Size of the last evaluated batch.
                             format: int32
                             type: integer
                           shouldStop:
@@ -541,7 +541,7 @@ spec:
                             type: boolean
                         type: object
                       ceiling:
-                        description: Ceiling by its budget.
+                        description: "The compartment's budget, as a number of nodes."
                         format: int32
                         type: integer
                       completed:
@@ -553,11 +553,11 @@ spec:
                         format: int32
                         type: integer
                       matched:
-                        description: Nodes of the compartment.
+                        description: Number of nodes in the compartment.
                         format: int32
                         type: integer
                       progressPercent:
-                        description: Completed share in percent.
+                        description: Percentage of nodes that are complete.
                         format: int32
                         type: integer
                     required:
@@ -571,7 +571,7 @@ spec:
                   type: object
                 completeNodes:
                   default: 0/0
-                  description: Complete nodes of all nodes.
+                  description: "Completed and selected nodes, such as 3/10."
                   type: string
                 conditions:
                   description: "Conditions, by type."
@@ -618,18 +618,18 @@ spec:
                     items:
                       type: string
                     type: array
-                  description: Changed configMap keys of each package that is not done with them.
+                  description: "Changed configMap keys that are still rolling out, by package."
                   type: object
                 nodeBootIds:
                   additionalProperties:
                     type: string
-                  description: Last seen boot id of each node.
+                  description: Last observed boot ID of each node.
                   type: object
                 nodeOrder:
                   additionalProperties:
                     format: int32
                     type: integer
-                  description: Order number that was pinned for each picked node.
+                  description: SKYHOOK_NODE_ORDER of each admitted node.
                   type: object
                 nodeOrderOffset:
                   description: How many nodes have left nodePriority since ordering last restarted.
@@ -639,7 +639,7 @@ spec:
                   additionalProperties:
                     type: string
                     format: date-time
-                  description: "Nodes that were picked, and when."
+                  description: Admission time of each node that is admitted and not yet complete.
                   type: object
                 nodeState:
                   additionalProperties:
@@ -652,7 +652,7 @@ spec:
                           description: Image as in the spec.
                           type: string
                         interruptPending:
-                          description: Whether the package's own interrupt is still owed on this node.
+                          description: Whether the package's interrupt has yet to run on this node.
                           type: boolean
                         name:
                           description: Package name.
@@ -692,7 +692,7 @@ spec:
                         - version
                       type: object
                     type: object
-                  description: "What each node records of each package, by package and version."
+                  description: "Package state, keyed by node and then by package|version."
                   type: object
                 nodeStatus:
                   additionalProperties:
@@ -714,7 +714,7 @@ spec:
                   type: string
                   default: ""
                 status:
-                  description: What the resource as a whole is doing.
+                  description: Overall status of the rollout.
                   type: string
                   enum:
                     - unknown
@@ -726,7 +726,7 @@ spec:
                     - in_progress
                     - erroring
               type: object
-              description: What was found and done; written by the operator alone.
+              description: Progress of the rollout as observed by the operator.
             apiVersion:
               type: string
             kind:
@@ -734,7 +734,7 @@ spec:
             metadata:
               type: object
           type: object
-          description: "Says what is done on which hosts, and how fast."
+          description: A NodeWright installs packages on the hosts of selected nodes.
       served: true
       storage: true
       subresources:

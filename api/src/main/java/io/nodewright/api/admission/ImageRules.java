@@ -22,7 +22,7 @@ final class ImageRules {
                     new Violation(
                         "V11",
                         path(name),
-                        "image \"%s\" of package %s contains an inline digest; put it into containerSHA"
+                        "image \"%s\" of package %s contains an inline digest; move it to containerSHA"
                             .formatted(image, name)));
               }
             });
@@ -43,7 +43,7 @@ final class ImageRules {
                     new Violation(
                         "V12",
                         path(name),
-                        "image \"%s\" of package %s contains an inline tag '%s'; the version is the tag"
+                        "image \"%s\" of package %s contains an inline tag '%s'; remove it, because version is used as the tag"
                             .formatted(image, name, last.substring(last.indexOf(':') + 1))));
               }
             });

@@ -48,7 +48,11 @@ final class NodeWrightWarnings {
 
   private void cancelled(String name, PackageDefinition now, @Nullable PackageDefinition before) {
     if (applied(before) && !applied(now)) {
-      add("W1", name, "uninstall cancelled; nodes that are not through with it install it again");
+      add(
+          "W1",
+          name,
+          "uninstall cancelled; the package will be reinstalled on nodes where the"
+              + " uninstall had started");
     }
   }
 
@@ -85,7 +89,8 @@ final class NodeWrightWarnings {
       add(
           "W5",
           name,
-          "version %s has build metadata, which no image tag can have".formatted(now.version()));
+          "version %s has build metadata, which is not allowed in an image tag"
+              .formatted(now.version()));
     }
   }
 
@@ -98,7 +103,7 @@ final class NodeWrightWarnings {
       found.add(
           new Warning(
               "W6",
-              "deploymentPolicy \"%s\" not found; nothing runs until it is there"
+              "deploymentPolicy \"%s\" not found; the rollout is blocked until it exists"
                   .formatted(policy)));
     }
   }

@@ -62,7 +62,10 @@ final class SelectorProblem {
       }
       default -> {
         return Optional.of(
-            place + "\"" + operator + "\" is none of In, NotIn, Exists, DoesNotExist");
+            place
+                + "\""
+                + operator
+                + "\" is not a valid operator; use In, NotIn, Exists or DoesNotExist");
       }
     }
     return values.stream()

@@ -100,7 +100,7 @@ public final class NodeWrightViews {
     Integer percent = stored == null ? null : stored.percent();
     Integer count = stored == null ? null : stored.count();
     if (percent != null && count != null) {
-      problems.add("spec.interruptionBudget", "both percent and count are set; leave one");
+      problems.add("spec.interruptionBudget", "both percent and count are set; remove one");
     }
     if (count != null) {
       return new Budget.Count(count);
@@ -123,7 +123,7 @@ public final class NodeWrightViews {
       case "all" -> Sequencing.ALL;
       case "", "node" -> Sequencing.NODE;
       default -> {
-        problems.add("spec.sequencing", "\"" + word + "\" is none of node, all; use one of them");
+        problems.add("spec.sequencing", "\"" + word + "\" is not valid; use node or all");
         yield Sequencing.NODE;
       }
     };

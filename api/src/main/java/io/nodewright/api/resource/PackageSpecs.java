@@ -96,7 +96,9 @@ final class PackageSpecs {
     }
     problems.add(
         path + ".type",
-        "\"" + word + "\" is no interrupt; use service, reboot, noop or restartAllServices");
+        "\""
+            + word
+            + "\" is not an interrupt type; use service, reboot, noop or restartAllServices");
     return Optional.empty();
   }
 

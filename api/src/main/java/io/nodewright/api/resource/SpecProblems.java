@@ -43,7 +43,7 @@ final class SpecProblems {
       String path, io.fabric8.kubernetes.api.model.@Nullable LabelSelector stored) {
     Optional<LabelSelector> read = Selectors.parse(stored);
     if (read.isEmpty()) {
-      add(path, "an operator is none of In, NotIn, Exists, DoesNotExist; use one of them");
+      add(path, "unknown operator; use In, NotIn, Exists or DoesNotExist");
     }
     return read.orElse(LabelSelector.EVERYTHING);
   }

@@ -9,10 +9,19 @@ import org.jspecify.annotations.Nullable;
 /// One of `spec.compartments` of a DeploymentPolicy as stored (01 §5.1).
 @Stored
 public record Compartment(
-    @JsonPropertyDescription("Unique name.") @Required @Size(min = 1) @Nullable String name,
-    @JsonPropertyDescription("Nodes of the compartment, by their labels. Empty selects every node.")
+    @JsonPropertyDescription("Name of the compartment. Must be unique in the policy.")
+        @Required
+        @Size(min = 1)
+        @Nullable String name,
+    @JsonPropertyDescription(
+            "Selects the compartment's nodes. An empty selector matches every node.")
         @Required
         @Nullable LabelSelector selector,
-    @JsonPropertyDescription("Ceiling.") @Required @Nullable PolicyBudget budget,
-    @JsonPropertyDescription("How its batches grow; absent for budget only.")
+    @JsonPropertyDescription(
+            "Batch size when no strategy is set. Does not cap a strategy. Set either count or"
+                + " percent.")
+        @Required
+        @Nullable PolicyBudget budget,
+    @JsonPropertyDescription(
+            "Batch sizes and failure handling. Set one of fixed, linear and exponential.")
         @Nullable PolicyStrategy strategy) {}

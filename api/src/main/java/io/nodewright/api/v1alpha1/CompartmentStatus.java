@@ -7,11 +7,13 @@ import org.jspecify.annotations.Nullable;
 /// One of `status.compartmentStatuses` (01 §4.1).
 @Stored
 public record CompartmentStatus(
-    @JsonPropertyDescription("Nodes of the compartment.") @Required @Nullable Integer matched,
-    @JsonPropertyDescription("Ceiling by its budget.") @Required @Nullable Integer ceiling,
+    @JsonPropertyDescription("Number of nodes in the compartment.") @Required
+        @Nullable Integer matched,
+    @JsonPropertyDescription("The compartment's budget, as a number of nodes.") @Required
+        @Nullable Integer ceiling,
     @JsonPropertyDescription("Nodes in progress.") @Required @Nullable Integer inProgress,
     @JsonPropertyDescription("Complete nodes.") @Required @Nullable Integer completed,
-    @JsonPropertyDescription("Completed share in percent.") @Required
+    @JsonPropertyDescription("Percentage of nodes that are complete.") @Required
         @Nullable Integer progressPercent,
-    @JsonPropertyDescription("Memory of the batches; absent without a strategy.")
+    @JsonPropertyDescription("Batch progress. Absent if the compartment has no strategy.")
         @Nullable BatchStatus batchState) {}

@@ -6,7 +6,10 @@ import org.jspecify.annotations.Nullable;
 /// `spec.default` of a DeploymentPolicy as stored (01 §5.1).
 @Stored
 public record DefaultCompartment(
-    @JsonPropertyDescription("Ceiling of the nodes that no compartment matches.")
+    @JsonPropertyDescription(
+            "Batch size when no strategy is set. Does not cap a strategy. Either count or"
+                + " percent is required.")
         @Nullable PolicyBudget budget,
-    @JsonPropertyDescription("How their batches grow; absent for budget only.")
+    @JsonPropertyDescription(
+            "Batch sizes and failure handling. Set one of fixed, linear and exponential.")
         @Nullable PolicyStrategy strategy) {}

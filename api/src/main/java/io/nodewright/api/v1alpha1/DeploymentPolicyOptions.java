@@ -9,6 +9,6 @@ import org.jspecify.annotations.Nullable;
 @Stored
 public record DeploymentPolicyOptions(
     @JsonPropertyDescription(
-            "Whether batch counters start over on completion or on a change of a package version.")
+            "Reset the batch state when a rollout completes or a package version changes.")
         @Default("true")
         @Nullable Boolean resetBatchStateOnCompletion) {}

@@ -14,9 +14,9 @@ public record DeploymentPolicySpec(
         @JsonProperty("default")
         @Required
         @Nullable DefaultCompartment defaults,
-    @JsonPropertyDescription("Named groups of nodes; their order has no meaning.")
+    @JsonPropertyDescription("Groups of nodes that roll out independently and in parallel.")
         @Nullable List<Compartment> compartments,
     @JsonPropertyDescription(
-            "Whether batch counters start over on completion or on a change of a package version.")
+            "Reset the batch state when a rollout completes or a package version changes.")
         @Default("true")
         @Nullable Boolean resetBatchStateOnCompletion) {}

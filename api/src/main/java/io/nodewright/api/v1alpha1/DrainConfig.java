@@ -8,22 +8,24 @@ import org.jspecify.annotations.Nullable;
 @Stored
 public record DrainConfig(
     @JsonPropertyDescription(
-            "Delete pods instead of evicting them; PodDisruptionBudgets are then not asked.")
+            "Delete pods instead of evicting them. This bypasses PodDisruptionBudgets.")
         @Default("false")
         @Nullable Boolean disableEviction,
     @JsonPropertyDescription(
-            "Whether pods with an emptyDir volume may go; if not, they block the drain.")
+            "Evict pods that use emptyDir volumes. If false, such pods block the drain.")
         @Default("true")
         @Nullable Boolean deleteEmptyDirData,
     @JsonPropertyDescription(
-            "Whether pods without a controller may go; if not, they block the drain.")
+            "Evict pods that have no controller. If false, such pods block the drain.")
         @Default("true")
         @Nullable Boolean force,
-    @JsonPropertyDescription("Leave pods of DaemonSets alone.") @Default("true")
+    @JsonPropertyDescription("Do not evict DaemonSet pods.") @Default("true")
         @Nullable Boolean ignoreDaemonSets,
     @JsonPropertyDescription(
-            "Bound of the whole drain, such as 10m; 0 or unset for none. When it is over, the node is erroring.")
+            "Time after which an unfinished drain marks the node erroring, such as 10m. Unset"
+                + " or 0s waits indefinitely.")
         @Nullable String timeout,
     @JsonPropertyDescription(
-            "Termination grace of each pod, such as 30s; unset for the pod's own, 0 for at once.")
+            "Overrides the termination grace period of evicted pods, such as 30s. 0s"
+                + " terminates them immediately.")
         @Nullable String gracePeriod) {}

@@ -8,16 +8,22 @@ import org.jspecify.annotations.Nullable;
 /// Strategy `fixed` as stored (01 §5.1).
 @Stored
 public record FixedStrategy(
-    @JsonPropertyDescription("Size of the first batch.") @Min(1) @Nullable Integer initialBatch,
-    @JsonPropertyDescription("Share of a batch, in percent, that must succeed for it to pass.")
+    @JsonPropertyDescription("Size of the first batch. Defaults to 1.") @Min(1)
+        @Nullable Integer initialBatch,
+    @JsonPropertyDescription(
+            "Percentage of a batch's nodes that must complete for the batch to succeed."
+                + " Defaults to 100.")
         @Min(1)
         @Max(100)
         @Nullable Integer batchThreshold,
-    @JsonPropertyDescription("Failed batches in a row that stop the compartment; unset for never.")
+    @JsonPropertyDescription(
+            "Number of consecutive failed batches that stops the compartment. Unset means no"
+                + " threshold.")
         @Min(1)
         @Nullable Integer failureThreshold,
     @JsonPropertyDescription(
-            "Progress in percent from which failures no longer stop or shrink the rollout.")
+            "Percentage of finished nodes from which failures no longer stop the rollout or"
+                + " shrink batches. Defaults to 50.")
         @Min(1)
         @Max(100)
         @Nullable Integer safetyLimit) {}

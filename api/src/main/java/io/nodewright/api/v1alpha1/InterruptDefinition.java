@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// An interrupt as stored (01 §3).
 @Stored
 public record InterruptDefinition(
-    @JsonPropertyDescription("What has to happen on the host.") @Required @Nullable String type,
-    @JsonPropertyDescription("systemd units that an interrupt of type service restarts.")
+    @JsonPropertyDescription("Kind of interrupt to run on the host.") @Required
+        @Nullable String type,
+    @JsonPropertyDescription("systemd units to restart when type is service.")
         @Nullable List<String> services) {}

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 @Stored
 public record InterruptionBudget(
     @JsonPropertyDescription(
-            "Share of the matching nodes, rounded down; one node is always admitted.")
+            "Percentage of the selected nodes, rounded down, but at least one node.")
         @Min(0)
         @Max(100)
         @Nullable Integer percent,

@@ -12,42 +12,57 @@ import org.jspecify.annotations.Nullable;
 /// `spec` of a NodeWright as stored (01 §2); we never write it. Every field may be absent.
 @Stored
 public record NodeWrightSpec(
-    @JsonPropertyDescription("Nodes that this is for, by their labels. Empty selects every node.")
+    @JsonPropertyDescription("Selects the nodes to manage. An empty selector matches every node.")
         @Nullable LabelSelector nodeSelectors,
-    @JsonPropertyDescription("How many matching nodes are worked on at once. Unset for all.")
+    @JsonPropertyDescription(
+            "How many nodes may be in progress at once. Set either count or percent. Defaults"
+                + " to all selected nodes.")
         @Nullable InterruptionBudget interruptionBudget,
-    @JsonPropertyDescription("Name of the DeploymentPolicy that replaces the budget.")
+    @JsonPropertyDescription(
+            "Name of an existing DeploymentPolicy. Cannot be combined with"
+                + " interruptionBudget.")
         @Nullable String deploymentPolicy,
-    @JsonPropertyDescription("What this resource overrides of the named policy.")
+    @JsonPropertyDescription("Overrides settings of the DeploymentPolicy for this NodeWright.")
         @Nullable DeploymentPolicyOptions deploymentPolicyOptions,
-    @JsonPropertyDescription("Order across NodeWrights: lower runs first, then the name decides.")
+    @JsonPropertyDescription(
+            "Position among the NodeWrights on a node. Lower values run first; ties are"
+                + " ordered by name.")
         @Min(1)
         @Default("200")
         @Nullable Integer priority,
     @JsonPropertyDescription(
-            "node: each node moves on by itself. all: nothing later starts anywhere until every node here is complete.")
+            "When later NodeWrights may start: on each node as it completes this one (node),"
+                + " or after all selected nodes have (all).")
         @Default("node")
         @Nullable String sequencing,
-    @JsonPropertyDescription("One package at a time on each node.") @Default("false")
+    @JsonPropertyDescription(
+            "Run one package at a time on each node. Does not limit the number of nodes.")
+        @Default("false")
         @Nullable Boolean serial,
     @JsonPropertyDescription(
-            "Pods that must have left a node before its drain starts. Empty protects none.")
+            "Selects pods that are never evicted. A drain waits for them to finish, with no"
+                + " timeout. An empty selector matches no pods.")
         @Nullable LabelSelector podNonInterruptLabels,
     @JsonPropertyDescription("How nodes are drained before interrupts.")
         @Nullable DrainConfig drainConfig,
-    @JsonPropertyDescription("Tolerations of every pod of this resource, beside the built-in ones.")
+    @JsonPropertyDescription(
+            "Extra tolerations for package pods. Nodes with a taint that is not tolerated are"
+                + " blocked.")
         @Nullable List<Toleration> additionalTolerations,
     @JsonPropertyDescription(
-            "Whether a node keeps the runtime-required taint until it is complete here.")
+            "Keep the runtime-required taint on each node until this NodeWright is complete"
+                + " there.")
         @Default("false")
         @Nullable Boolean runtimeRequired,
     @JsonPropertyDescription(
-            "Whether new nodes get the runtime-required taint. Needs runtimeRequired.")
+            "Add the runtime-required taint to nodes that no NodeWright has managed yet."
+                + " Requires runtimeRequired.")
         @Default("false")
         @Nullable Boolean autoTaintNewNodes,
     @JsonPropertyDescription(
-            "Whether a node is cordoned when that taint is removed. Needs runtimeRequired.")
+            "Cordon each node when its runtime-required taint is removed. Requires"
+                + " runtimeRequired.")
         @Default("false")
         @Nullable Boolean runtimeRequiredCordonAfter,
-    @JsonPropertyDescription("The packages by name.")
+    @JsonPropertyDescription("Packages to install, keyed by name.")
         @Nullable Map<String, PackageDefinition> packages) {}

@@ -12,40 +12,50 @@ import org.jspecify.annotations.Nullable;
 /// A package of `spec.packages` as stored (01 §3); its key in the map is its name.
 @Stored
 public record PackageDefinition(
-    @JsonPropertyDescription("Leave out: the key of the package is its name.")
+    @JsonPropertyDescription("Do not set. A package is named by its key in spec.packages.")
         @Size(max = 43)
         @Pattern("^[a-z][-a-z0-9]{0,41}[a-z]$")
         @Nullable String name,
     @JsonPropertyDescription(
-            "Semantic version; it is also the tag of the image, and orders upgrades and downgrades.")
+            "Semantic version of the package, also used as the image tag. Raising it starts"
+                + " an upgrade.")
         @Required
         @Nullable String version,
     @JsonPropertyDescription("Registry and repository, without tag or digest.")
         @Required
         @Pattern("^\\S+$")
         @Nullable String image,
-    @JsonPropertyDescription("Digest that is pulled instead of the tag.")
+    @JsonPropertyDescription("Image digest (sha256:...) to pull instead of the version tag.")
         @Pattern("^sha256:[0-9a-f]{64}$")
         @Nullable String containerSHA,
-    @JsonPropertyDescription("Full reference of the agent image for this package alone.")
+    @JsonPropertyDescription("Agent image for this package, including its tag or digest.")
         @Nullable String agentImageOverride,
     @JsonPropertyDescription(
-            "Interrupt after config. Its presence makes nodes cordon and drain first.")
+            "Reboot or restart to run after an install, upgrade or uninstall. The node is"
+                + " cordoned and drained first.")
         @Nullable InterruptDefinition interrupt,
-    @JsonPropertyDescription("Version by name of the packages here that must be complete first.")
-        @Nullable Map<String, String> dependsOn,
-    @JsonPropertyDescription("Config files by key.") @Nullable Map<String, String> configMap,
     @JsonPropertyDescription(
-            "Interrupt by configMap key, or by glob with *, that runs when such a key changes.")
+            "Packages in this spec that must complete on a node first, as name: version.")
+        @Nullable Map<String, String> dependsOn,
+    @JsonPropertyDescription(
+            "Configuration files, keyed by file name. Editing them reruns the config stage.")
+        @Nullable Map<String, String> configMap,
+    @JsonPropertyDescription(
+            "Interrupts to run when a configMap key changes, keyed by that key. * is a"
+                + " wildcard.")
         @Nullable Map<String, InterruptDefinition> configInterrupts,
     @JsonPropertyDescription(
-            "Environment of the package's containers, before the operator's own variables.")
+            "Environment variables for the package's steps. The operator's own variables take"
+                + " precedence.")
         @Nullable List<EnvVar> env,
-    @JsonPropertyDescription("Requests and limits of the package's containers: all four or none.")
+    @JsonPropertyDescription(
+            "Requests and limits of the package's containers. Set all four fields or none.")
         @Nullable ResourceOverrides resources,
-    @JsonPropertyDescription("Termination grace of the package's pods, such as 5m.")
+    @JsonPropertyDescription("Termination grace period of the package's pods, such as 5m.")
         @Nullable String gracefulShutdown,
     @JsonPropertyDescription(
-            "Bound of one attempt of a stage, such as 30m; 0 for none. An interrupt stage is bound as a whole.")
+            "Timeout for one attempt at a stage, or for a whole interrupt, such as 30m. 0s"
+                + " disables it. Defaults to the operator's JOB_STAGE_TIMEOUT.")
         @Nullable String stageTimeout,
-    @JsonPropertyDescription("Explicit uninstall.") @Nullable UninstallSettings uninstall) {}
+    @JsonPropertyDescription("Controls removal of the package from hosts.")
+        @Nullable UninstallSettings uninstall) {}

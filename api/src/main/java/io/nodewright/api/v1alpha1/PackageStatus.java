@@ -16,5 +16,5 @@ public record PackageStatus(
     @JsonPropertyDescription("State of that stage.") @Required @Nullable String state,
     @JsonPropertyDescription("Failed attempts of that stage; omitted when 0.")
         @Nullable Integer restarts,
-    @JsonPropertyDescription("Whether the package's own interrupt is still owed on this node.")
+    @JsonPropertyDescription("Whether the package's interrupt has yet to run on this node.")
         @Nullable Boolean interruptPending) {}

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /// A budget of a DeploymentPolicy as stored (01 §5.1); exactly one of the two is set (V30).
 @Stored
 public record PolicyBudget(
-    @JsonPropertyDescription("Share of the compartment's nodes.") @Min(1) @Max(100)
+    @JsonPropertyDescription(
+            "Percentage of the compartment's nodes, rounded down, but at least one node.")
+        @Min(1)
+        @Max(100)
         @Nullable Integer percent,
     @JsonPropertyDescription("Number of nodes.") @Min(1) @Nullable Integer count) {}

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A strategy as stored (01 §5.1); exactly one of the three is set (V31).
 @Stored
 public record PolicyStrategy(
-    @JsonPropertyDescription("Batches of one size.") @Nullable FixedStrategy fixed,
-    @JsonPropertyDescription("Batches that grow by a step.") @Nullable LinearStrategy linear,
-    @JsonPropertyDescription("Batches that grow by a factor.")
+    @JsonPropertyDescription("Every batch has initialBatch nodes.") @Nullable FixedStrategy fixed,
+    @JsonPropertyDescription("The batch size grows by delta.") @Nullable LinearStrategy linear,
+    @JsonPropertyDescription("The batch size is multiplied by growthFactor.")
         @Nullable ExponentialStrategy exponential) {}

@@ -8,11 +8,14 @@ import org.jspecify.annotations.Nullable;
 /// `uninstall` of a package as stored (01 §3).
 @Stored
 public record UninstallSettings(
-    @JsonPropertyDescription("Whether the package ships uninstall scripts.")
+    @JsonPropertyDescription(
+            "The package has uninstall steps. They also run when the NodeWright is deleted.")
         @Required
         @Default("false")
         @Nullable Boolean enabled,
-    @JsonPropertyDescription("Run the uninstall on every target node; back to false cancels it.")
+    @JsonPropertyDescription(
+            "Uninstall the package from all selected nodes. Requires enabled. Setting it back"
+                + " to false reinstalls the package.")
         @Required
         @Default("false")
         @Nullable Boolean apply) {}

@@ -29,18 +29,16 @@ class ReviewTest {
             created, new Surroundings(RecordedPackages.NONE, _ -> PolicyPresence.MISSING));
 
     assertEquals(
-        "validating NodeWright \"nw\": "
-            + "spec.packages.aa.stageTimeout: \"soon\" is not a duration; use e.g. 90s, 10m or 1h30m"
-            + " (spec.packages.aa.stageTimeout)"
-            + "; also both percent and count can not be set at the same time"
-            + " (spec.interruptionBudget)"
-            + "; also deploymentPolicy and interruptionBudget are mutually exclusive"
-            + " (spec.deploymentPolicy)"
-            + "; also image \"r:1\" of package bb contains an inline tag '1'; the version is the tag"
-            + " (spec.packages.bb.image)"
-            + "; also error version string for aa is invalid: y (spec.packages.aa.version)"
-            + "; also error version string for bb is invalid: x (spec.packages.bb.version)"
-            + "; also deploymentPolicy \"nope\" not found (spec.deploymentPolicy)",
+        "validating NodeWright \"nw\": spec.packages.aa.stageTimeout: \"soon\" is not a"
+            + " duration; use e.g. 90s, 10m or 1h30m (spec.packages.aa.stageTimeout); also both"
+            + " percent and count can not be set at the same time (spec.interruptionBudget);"
+            + " also deploymentPolicy and interruptionBudget are mutually exclusive"
+            + " (spec.deploymentPolicy); also image \"r:1\" of package bb contains an inline"
+            + " tag '1'; remove it, because version is used as the tag"
+            + " (spec.packages.bb.image); also error version string for aa is invalid: y"
+            + " (spec.packages.aa.version); also error version string for bb is invalid: x"
+            + " (spec.packages.bb.version); also deploymentPolicy \"nope\" not found"
+            + " (spec.deploymentPolicy)",
         review.refusal());
   }
 

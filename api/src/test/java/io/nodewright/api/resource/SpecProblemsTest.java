@@ -47,8 +47,8 @@ class SpecProblemsTest {
         arguments(
             "S7 an unknown interrupt",
             inPackage("interrupt: {type: restart}"),
-            "spec.packages.foo.interrupt.type: \"restart\" is no interrupt; use service, reboot,"
-                + " noop or restartAllServices"),
+            "spec.packages.foo.interrupt.type: \"restart\" is not an interrupt type; use"
+                + " service, reboot, noop or restartAllServices"),
         arguments(
             "S4 a package without version",
             "packages: {foo: {image: r}}",
@@ -57,16 +57,15 @@ class SpecProblemsTest {
         arguments(
             "an unknown operator, as V5",
             "nodeSelectors: {matchExpressions: [{key: a, operator: Gt, values: [\"1\"]}]}",
-            "spec.nodeSelectors: an operator is none of In, NotIn, Exists, DoesNotExist; use one of"
-                + " them"),
+            "spec.nodeSelectors: unknown operator; use In, NotIn, Exists or DoesNotExist"),
         arguments(
             "both budgets, as V1",
             "interruptionBudget: {percent: 1, count: 1}",
-            "spec.interruptionBudget: both percent and count are set; leave one"),
+            "spec.interruptionBudget: both percent and count are set; remove one"),
         arguments(
             "S2 an unknown sequencing",
             "sequencing: global",
-            "spec.sequencing: \"global\" is none of node, all; use one of them"));
+            "spec.sequencing: \"global\" is not valid; use node or all"));
   }
 
   @ParameterizedTest(name = "{0}")
