@@ -50,6 +50,7 @@
     <junit.version>6.0.3</junit.version>
     <logback.version>1.5.38</logback.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <commonmark.version>0.27.1</commonmark.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.8</re2j.version>
@@ -193,6 +194,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -8,7 +8,7 @@ groups:
           severity: critical
         annotations:
           summary: 'NodeWright {{ $labels.nodewright_name }}: {{ $value }} nodes are erroring and may still be cordoned.'
-          runbook: docs/runbook.md#nodewrightnodeserroring
+          runbook: docs/operations/alerts.md#nodewrightnodeserroring
       - alert: NodeWrightRolloutStopped
         expr: max by (nodewright_name, policy_name, compartment_name) (nodewright_rollout_should_stop) == 1
         for: 1m
@@ -16,7 +16,7 @@ groups:
           severity: critical
         annotations:
           summary: 'NodeWright {{ $labels.nodewright_name }}: the rollout of compartment {{ $labels.compartment_name }} has stopped and will not resume automatically.'
-          runbook: docs/runbook.md#nodewrightrolloutstopped
+          runbook: docs/operations/alerts.md#nodewrightrolloutstopped
       - alert: NodeWrightBlocked
         expr: max by (nodewright_name) (nodewright_status{status="blocked"}) == 1
         for: 30m
@@ -24,7 +24,7 @@ groups:
           severity: warning
         annotations:
           summary: 'NodeWright {{ $labels.nodewright_name }} has been blocked for 30 minutes.'
-          runbook: docs/runbook.md#nodewrightblocked
+          runbook: docs/operations/alerts.md#nodewrightblocked
       - alert: NodeWrightNodesBlocked
         expr: max by (nodewright_name) (nodewright_node_status_count{status="blocked"}) > 0
         for: 1h
@@ -32,7 +32,7 @@ groups:
           severity: warning
         annotations:
           summary: 'NodeWright {{ $labels.nodewright_name }}: {{ $value }} nodes have been blocked for an hour.'
-          runbook: docs/runbook.md#nodewrightnodesblocked
+          runbook: docs/operations/alerts.md#nodewrightnodesblocked
       - alert: NodeWrightRecordsUnreadable
         expr: max by (nodewright_name) (nodewright_node_status_count{status="unknown"}) > 0
         for: 5m
@@ -40,7 +40,7 @@ groups:
           severity: warning
         annotations:
           summary: 'NodeWright {{ $labels.nodewright_name }}: the state annotation of {{ $value }} nodes cannot be parsed.'
-          runbook: docs/runbook.md#nodewrightrecordsunreadable
+          runbook: docs/operations/alerts.md#nodewrightrecordsunreadable
       - alert: NodeWrightNotProgressing
         expr: |
           max by (nodewright_name) (nodewright_status{status="in_progress"}) == 1
@@ -50,7 +50,7 @@ groups:
           severity: warning
         annotations:
           summary: 'NodeWright {{ $labels.nodewright_name }} has been in progress for hours without finishing a stage.'
-          runbook: docs/runbook.md#nodewrightnotprogressing
+          runbook: docs/operations/alerts.md#nodewrightnotprogressing
       - alert: NodeWrightOperatorDown
         expr: absent(leader_election_master_status{name="3c22c1ae.nvidia.com"} == 1)
         for: 5m
@@ -58,4 +58,4 @@ groups:
           severity: critical
         annotations:
           summary: The operator has no leader or cannot be scraped. Rollouts may be stalled.
-          runbook: docs/runbook.md#nodewrightoperatordown
+          runbook: docs/operations/alerts.md#nodewrightoperatordown

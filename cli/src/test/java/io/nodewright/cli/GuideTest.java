@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GuideTest {
 
   private static final Path GUIDE =
-      Path.of(System.getProperty("project.root"), "docs", "write-a-package.md");
+      Path.of(System.getProperty("project.root"), "docs/getting-started/first-package.md");
 
   private static final Pattern BLOCK =
       Pattern.compile(
@@ -33,7 +33,7 @@ class GuideTest {
   @TempDir Path folder;
 
   @Test
-  @DisplayName("all commands of docs/write-a-package.md print what it says")
+  @DisplayName("all commands of docs/getting-started/first-package.md print what it says")
   void guide() throws IOException, InterruptedException {
     Path home = Files.createDirectory(folder.resolve("home"));
     Path programs = Files.createDirectory(folder.resolve("bin"));

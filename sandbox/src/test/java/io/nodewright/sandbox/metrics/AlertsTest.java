@@ -103,7 +103,7 @@ class AlertsTest {
   void allAlertsAreTested() throws IOException {
     List<String> tested =
         moments().map(row -> row.get()[0] + " " + row.get()[4]).distinct().toList();
-    String runbook = Files.readString(PROJECT.resolve("docs/runbook.md"));
+    String runbook = Files.readString(PROJECT.resolve("docs/operations/alerts.md"));
     for (JsonNode rule : rules()) {
       String alert = rule.path("alert").asString();
       if (!alert.equals("NodeWrightNotProgressing")) {
@@ -111,7 +111,7 @@ class AlertsTest {
       }
       assertTrue(runbook.contains("\n## " + alert + "\n"), alert);
       assertEquals(
-          "docs/runbook.md#" + alert.toLowerCase(Locale.ROOT),
+          "docs/operations/alerts.md#" + alert.toLowerCase(Locale.ROOT),
           rule.at("/annotations/runbook").asString());
     }
   }

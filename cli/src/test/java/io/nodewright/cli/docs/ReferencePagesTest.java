@@ -1,0 +1,43 @@
+package io.nodewright.cli.docs;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.operator.settings.InvalidSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/// Fails when a generated page is stale. `-Dgolden.update` regenerates them.
+class ReferencePagesTest {
+  @Test
+  void customResources() throws IOException {
+    assertCurrent("nodewright.md", CrdReference.render("nodewrights"));
+    assertCurrent("deploymentpolicy.md", CrdReference.render("deploymentpolicies"));
+  }
+
+  @Test
+  void cli() throws IOException {
+    assertCurrent("cli.md", CliReference.render());
+  }
+
+  @Test
+  void helmValues() throws IOException {
+    assertCurrent("helm-values.md", ChartReference.render());
+  }
+
+  @Test
+  void settings() throws IOException, InvalidSettings {
+    assertCurrent("settings.md", SettingsReference.render());
+  }
+
+  private static void assertCurrent(String name, String generated) throws IOException {
+    Path file = Page.ROOT.resolve("docs/reference").resolve(name);
+    if (System.getProperty("golden.update") != null) {
+      Files.writeString(file, generated);
+    }
+    assertTrue(
+        generated.equals(Files.readString(file)),
+        file + " is stale; run ./nodewright verify -Dgolden.update");
+  }
+}
