@@ -94,7 +94,8 @@ final class LocalNodes implements AutoCloseable {
     SandboxNode node = nodes.get(name);
     if (node == null) {
       throw new IllegalArgumentException(
-          "%s: no node with a host of its own; there are %s".formatted(name, nodes.keySet()));
+          "node %s does not exist or is hollow; nodes with a host: %s"
+              .formatted(name, nodes.keySet()));
     }
     return node;
   }

@@ -1,13 +1,13 @@
 package io.nodewright.sandbox;
 
+import io.nodewright.sandbox.controlplane.FreePorts;
 import io.nodewright.sandbox.process.KnownProcess;
 import io.nodewright.sandbox.process.LinkedProcesses;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,14 +30,18 @@ public final class OperatorProcess implements AutoCloseable {
   private Process process;
 
   private OperatorProcess(
-      Path folder, Path kubeconfig, String name, Map<String, String> environment)
+      Path folder,
+      Path kubeconfig,
+      String name,
+      Map<String, String> environment,
+      List<Path> classPath)
       throws IOException {
     this.folder = folder;
     this.kubeconfig = kubeconfig;
     this.log = folder.resolve("logs").resolve(name + ".log");
     this.pidFile = folder.resolve("pids").resolve(name);
     this.environment = environment;
-    this.program = new OperatorProgram(folder, environment);
+    this.program = new OperatorProgram(folder, environment, classPath);
     this.process = launch();
   }
 
@@ -58,6 +62,16 @@ public final class OperatorProcess implements AutoCloseable {
   public static OperatorProcess replica(
       Sandbox sandbox, String name, String agentImage, Map<String, String> settings)
       throws IOException {
+    return replica(sandbox, name, agentImage, settings, OperatorProgram.currentBuild());
+  }
+
+  static OperatorProcess replica(
+      Sandbox sandbox,
+      String name,
+      String agentImage,
+      Map<String, String> settings,
+      List<Path> classPath)
+      throws IOException {
     sandbox.createNamespace(settings.getOrDefault("NAMESPACE", NAMESPACE));
     Map<String, String> environment = new TreeMap<>();
     environment.put("PATH", "/usr/bin:/bin");
@@ -69,7 +83,8 @@ public final class OperatorProcess implements AutoCloseable {
     environment.put("PROBE_PORT", freeAddress());
     environment.put("ENABLE_WEBHOOKS", "false");
     environment.putAll(settings);
-    return new OperatorProcess(sandbox.folder(), sandbox.kubeconfig(), name, environment);
+    return new OperatorProcess(
+        sandbox.folder(), sandbox.kubeconfig(), name, environment, classPath);
   }
 
   /// Whether it runs.
@@ -97,13 +112,20 @@ public final class OperatorProcess implements AutoCloseable {
     return environment.getOrDefault("PROBE_PORT", "");
   }
 
+  /// Where it serves metrics, as `host:port`; `0` if metrics are disabled.
+  public String metricsAddress() {
+    return environment.getOrDefault("METRICS_PORT", "0");
+  }
+
   /// Makes later starts of operators of this build take less, by one start beside this one that
   /// ends again. Takes some seconds the first time and nothing after that.
   public void trainStarts() throws IOException {
     Map<String, String> beside = new TreeMap<>(environment);
-    beside.put("PROBE_PORT", freeAddress());
+    for (String port : List.of("PROBE_PORT", "METRICS_PORT", "WEBHOOK_PORT")) {
+      beside.put(port, freeAddress());
+    }
     beside.put("KUBECONFIG", kubeconfig.toString()); // whatever this one is told to go by
-    new OperatorProgram(folder, beside).makeCache();
+    new OperatorProgram(folder, beside, OperatorProgram.currentBuild()).makeCache();
   }
 
   /// Tells it to end, as a kubelet does (SIGTERM); returns at once.
@@ -161,8 +183,6 @@ public final class OperatorProcess implements AutoCloseable {
 
   /// An address of this computer where nobody listens, as `host:port`.
   public static String freeAddress() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return "127.0.0.1:" + socket.getLocalPort();
-    }
+    return "127.0.0.1:" + FreePorts.reserve();
   }
 }

@@ -2,13 +2,13 @@ package io.nodewright.sandbox;
 
 import io.nodewright.sandbox.binaries.ProgramCache;
 import io.nodewright.sandbox.process.Await;
+import io.nodewright.sandbox.process.Checkout;
 import io.nodewright.sandbox.process.LinkedProcesses;
 import io.nodewright.sandbox.process.StartCache;
 import java.io.File;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,11 +27,13 @@ final class OperatorProgram {
       ProgramCache.caches(System.getenv()).resolve("nodewright-operator");
 
   private final Path folder;
+  private final List<Path> classPath;
   private final Map<String, String> environment;
 
   /// @param folder the sandbox's
   /// @param environment of the operator
-  OperatorProgram(Path folder, Map<String, String> environment) {
+  OperatorProgram(Path folder, Map<String, String> environment, List<Path> classPath) {
+    this.classPath = classPath;
     this.folder = folder;
     this.environment = environment;
   }
@@ -40,27 +42,23 @@ final class OperatorProgram {
   /// `log`.
   ProcessBuilder builder(Path log) throws IOException {
     List<String> command = new ArrayList<>(jvm());
-    for (Path cache : StartCache.kept(CACHES, jvm(), classPath())) {
-      Path copy = folder.resolve("operator.aot");
-      if (!Files.exists(copy)) {
-        Files.copy(cache, copy);
-      }
-      command.add("-XX:AOTCache=" + copy);
+    for (Path cache : StartCache.kept(CACHES, jvm(), classPath)) {
+      command.add("-XX:AOTCache=" + cache);
     }
-    command.addAll(List.of("-cp", joined(classPath()), MAIN));
+    command.addAll(List.of("-cp", joined(classPath), MAIN));
     return builder(command, log);
   }
 
   /// Makes a start cache, unless there is one.
   void makeCache() throws IOException {
-    StartCache.of(CACHES, jvm(), classPath(), this::train);
+    StartCache.of(CACHES, jvm(), classPath, this::train);
   }
 
   /// One start against the sandbox's API server, and a clean end, which gives the lease back.
   private void train(String argument) throws IOException {
     List<String> words = new ArrayList<>(jvm());
     words.add(1, argument);
-    words.addAll(List.of("-cp", joined(classPath()), MAIN));
+    words.addAll(List.of("-cp", joined(classPath), MAIN));
     Path log = folder.resolve("logs/operator-training.log");
     Files.createDirectories(log.getParent());
     Process process = LinkedProcesses.start(builder(words, log));
@@ -111,7 +109,7 @@ final class OperatorProgram {
 
   /// Without folders when the operator is a jar: they hold classes of the sandbox and its tests,
   /// and no cache can be made with them.
-  private static List<Path> classPath() {
+  static List<Path> currentBuild() {
     List<Path> all =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
             .map(Path::of)
@@ -122,12 +120,10 @@ final class OperatorProgram {
   private static Path source() {
     try {
       Class<?> main = Class.forName(MAIN, false, OperatorProgram.class.getClassLoader());
-      return Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI());
+      return Checkout.locationOf(main);
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException(
           MAIN + ": not on the class path; build the module nodewright-operator", e);
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
     }
   }
 

@@ -5,8 +5,6 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.nodewright.sandbox.binaries.KubeBinaries;
-import io.nodewright.sandbox.binaries.KubeProgram;
 import io.nodewright.sandbox.controlplane.ControlPlane;
 import io.nodewright.sandbox.controlplane.ControlPlaneSettings;
 import io.nodewright.sandbox.controlplane.Reach;
@@ -17,7 +15,9 @@ import io.nodewright.sandbox.kubelet.Kubelet;
 import io.nodewright.sandbox.kubelet.KubeletFaults;
 import io.nodewright.sandbox.kubelet.NodeRuntime;
 import io.nodewright.sandbox.node.Heartbeats;
+import io.nodewright.sandbox.node.KubeletInfo;
 import io.nodewright.sandbox.node.NodeIdentity;
+import io.nodewright.sandbox.pod.ContainerLogServer;
 import io.nodewright.sandbox.process.Await;
 import io.nodewright.sandbox.workload.WorkloadLog;
 import io.nodewright.sandbox.workload.WorkloadRuntime;
@@ -27,7 +27,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -35,12 +34,13 @@ import java.util.stream.IntStream;
 
 /// A running sandbox. Closing it ends all that it started.
 public final class Sandbox implements AutoCloseable {
-  private static final Duration ACCOUNT_WITHIN = Duration.ofSeconds(30);
+  private static final Duration ACCOUNT_WITHIN = Duration.ofMinutes(2);
 
   private final SandboxOptions options;
   private final ControlPlane plane;
   private final KubernetesClient client;
   private final Kubelet kubelet;
+  private final ContainerLogServer logs;
   private final Heartbeats heartbeats;
   private final KubeletFaults faults = new KubeletFaults();
   private final WorkloadLog workloads = new WorkloadLog();
@@ -51,7 +51,9 @@ public final class Sandbox implements AutoCloseable {
     this.plane = plane;
     this.client = new KubernetesClientBuilder().withConfig(configOf(plane)).build();
     this.kubelet = new Kubelet(client, options.backOff());
-    this.heartbeats = new Heartbeats(client, options.heartbeat());
+    this.logs = new ContainerLogServer(client, folder().resolve("pods"), plane.serverTls());
+    KubeletInfo info = new KubeletInfo(client.getKubernetesVersion().getGitVersion(), logs.port());
+    this.heartbeats = new Heartbeats(client, info, options.heartbeat());
     this.local = new LocalNodes(options, client, heartbeats, kubelet, faults, workloads);
   }
 
@@ -62,11 +64,7 @@ public final class Sandbox implements AutoCloseable {
   ///   and why
   public static Sandbox start(SandboxOptions options) throws IOException {
     Files.createDirectories(options.folder());
-    List<KubeProgram> programs = new ArrayList<>(KubeProgram.ALL);
-    if (options.workloads()) {
-      programs.add(KubeProgram.SCHEDULER);
-    }
-    Path binaries = KubeBinaries.of(System.getenv()).provide(programs);
+    Path binaries = options.provideBinaries();
     ControlPlane plane =
         ControlPlane.start(
             new ControlPlaneSettings(
@@ -138,6 +136,11 @@ public final class Sandbox implements AutoCloseable {
     return plane;
   }
 
+  /// The options it was started with.
+  public SandboxOptions options() {
+    return options;
+  }
+
   /// Where all of it lies.
   public Path folder() {
     return options.folder().toAbsolutePath();
@@ -166,13 +169,14 @@ public final class Sandbox implements AutoCloseable {
   @Override
   public void close() {
     kubelet.close();
+    logs.close();
     heartbeats.close();
     local.close();
     client.close();
     try {
       plane.close();
     } catch (IOException e) {
-      throw new IllegalStateException("the control plane does not stop", e);
+      throw new IllegalStateException("failed to stop the control plane", e);
     }
   }
 
@@ -194,7 +198,7 @@ public final class Sandbox implements AutoCloseable {
   /// No pod is admitted to a namespace before the account that it runs as is there.
   private void awaitAccount(String namespace) {
     Await.until(
-        "the namespace %s has its service account".formatted(namespace),
+        "namespace %s has its default ServiceAccount".formatted(namespace),
         ACCOUNT_WITHIN,
         () -> client.serviceAccounts().inNamespace(namespace).withName("default").get() != null);
   }

@@ -51,6 +51,11 @@ record SandboxFolder(Path path) {
     return path.resolve("kubeconfig");
   }
 
+  /// The file that holds the URL of the operator's metrics.
+  Path metricsUrl() {
+    return path.resolve("metrics-url");
+  }
+
   /// Where other processes offer images.
   Path imageInbox() {
     return path.resolve("offered-images");
@@ -79,21 +84,18 @@ record SandboxFolder(Path path) {
       Files.deleteIfExists(file);
     }
     Files.deleteIfExists(ready());
+    Files.deleteIfExists(metricsUrl());
   }
 
-  /// Removes all but the logs.
+  /// Removes the sandbox's data. Its logs and any files of the user's stay.
   void remove() throws IOException {
-    if (!Files.isDirectory(path)) {
-      return;
+    FolderRemoval.of(imageInbox());
+    if (!Files.exists(path.resolve("pki/kube-controller-manager.kubeconfig"))) {
+      return; // no sandbox has run here
     }
-    List<Path> content = new ArrayList<>();
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(path)) {
-      found.forEach(content::add);
-    }
-    for (Path entry : content) {
-      if (!entry.getFileName().toString().equals("logs")) {
-        FolderRemoval.of(entry);
-      }
+    for (String name :
+        List.of("etcd", "helm", "images", "kubeconfig", "nodes", "pids", "pods", "pki")) {
+      FolderRemoval.of(path.resolve(name));
     }
   }
 

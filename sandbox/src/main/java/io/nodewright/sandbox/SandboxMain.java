@@ -17,7 +17,9 @@ import picocli.CommandLine.Spec;
 /// `nodewright sandbox`: a whole cluster on one Linux computer.
 @Command(
     name = "sandbox",
-    description = "A whole cluster on this computer, without a container engine.",
+    description = "Run a Kubernetes cluster on this machine, without a container engine.",
+    footer = "%nData directory: $NODEWRIGHT_SANDBOX_DIR, or ~/.local/state/nodewright/sandbox",
+    scope = CommandLine.ScopeType.INHERIT,
     mixinStandardHelpOptions = true)
 public final class SandboxMain {
   @Spec private CommandSpec spec;
@@ -29,7 +31,7 @@ public final class SandboxMain {
   }
 
   /// The commands, for the sandbox that `folder` means.
-  private static CommandLine commands(SandboxFolder folder) {
+  static CommandLine commands(SandboxFolder folder) {
     return new CommandLine(new SandboxMain(folder))
         .addSubcommand(new UpCommand(folder))
         .addSubcommand(new RunCommand(folder))
@@ -50,14 +52,14 @@ public final class SandboxMain {
     System.exit(commands(SandboxFolder.of(System.getenv())).execute(arguments));
   }
 
-  @Command(name = "down", description = "End the sandbox and remove all but its logs.")
+  @Command(name = "down", description = "Stop the sandbox and delete its data. Logs are kept.")
   int down() throws IOException {
     folder.endAll();
     folder.remove();
     return 0;
   }
 
-  @Command(name = "kubeconfig", description = "Print the path of the administrator's kubeconfig.")
+  @Command(name = "kubeconfig", description = "Print the path of the admin kubeconfig.")
   int kubeconfig() {
     if (!Files.exists(folder.kubeconfig())) {
       return missing();
@@ -66,7 +68,19 @@ public final class SandboxMain {
     return 0;
   }
 
-  @Command(name = "status", description = "Print what runs.")
+  @Command(name = "metrics-url", description = "Print the URL of the operator's metrics.")
+  int metricsUrl() throws IOException {
+    if (folder.running().isEmpty()) {
+      return missing();
+    }
+    if (!Files.exists(folder.metricsUrl())) {
+      throw new IOException("this sandbox serves no metrics; start one with --operator");
+    }
+    out().println(Files.readString(folder.metricsUrl()));
+    return 0;
+  }
+
+  @Command(name = "status", description = "List the sandbox's processes and their PIDs.")
   int status() throws IOException {
     Optional<KnownProcess> running = folder.running();
     if (running.isEmpty()) {
@@ -89,12 +103,13 @@ public final class SandboxMain {
     return 0;
   }
 
-  @Command(
-      name = "package",
-      description = "Offer a package folder to the sandbox as the image that a NodeWright names.")
+  @Command(name = "package", description = "Serve a package directory as an image.")
   int offer(
-      @Parameters(paramLabel = "IMAGE", description = "As in example/motd:1.0.0.") String image,
-      @Parameters(paramLabel = "DIR", description = "The package's folder.") Path source)
+      @Parameters(
+              paramLabel = "IMAGE",
+              description = "Image reference, such as example/motd:1.0.0.")
+          String image,
+      @Parameters(paramLabel = "DIR", description = "Package directory.") Path source)
       throws IOException {
     new ImageInbox(folder.imageInbox()).offer(image, source);
     return 0;
@@ -112,7 +127,8 @@ public final class SandboxMain {
   private int missing() {
     spec.commandLine()
         .getErr()
-        .printf("no sandbox runs in %s; start one with: sandbox up%n", folder.path());
+        .printf(
+            "No sandbox is running in %s. Start one with ./nodewright sandbox up%n", folder.path());
     return 1;
   }
 

@@ -1,10 +1,17 @@
 package io.nodewright.sandbox;
 
+import io.nodewright.sandbox.binaries.KubeBinaries;
+import io.nodewright.sandbox.binaries.KubeProgram;
+import io.nodewright.sandbox.binaries.KubernetesVersion;
 import io.nodewright.sandbox.hollow.HollowStep;
 import io.nodewright.sandbox.kubelet.BackOff;
 import io.nodewright.sandbox.kubelet.ContainerRuntime.Reporting;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,6 +26,7 @@ import java.util.TreeMap;
 /// @param hollowReporting how much is told of pods on hollow nodes
 /// @param audit whether the API server writes down each request, in `logs/audit.log`
 /// @param workloads whether ordinary workloads run too: there is a scheduler
+/// @param kubernetes the version of the control plane
 public record SandboxOptions(
     Path folder,
     int nodes,
@@ -28,17 +36,42 @@ public record SandboxOptions(
     HollowStep.Rule hollowRule,
     Reporting hollowReporting,
     boolean audit,
-    boolean workloads) {
+    boolean workloads,
+    KubernetesVersion kubernetes) {
   /// From so many nodes on, heartbeats are made at half the pace.
   private static final int MANY_NODES = 200;
 
   public SandboxOptions {
     if (nodes < 0 || hollowNodes < 0) {
       throw new IllegalArgumentException(
-          "number of nodes: %d and %d hollow; neither can be negative"
+          "node counts must not be negative, got %d nodes and %d hollow nodes"
               .formatted(nodes, hollowNodes));
     }
     labels = new TreeMap<>(labels);
+  }
+
+  /// Options for the Kubernetes version in `NODEWRIGHT_KUBERNETES`, by default the newest.
+  public SandboxOptions(
+      Path folder,
+      int nodes,
+      int hollowNodes,
+      Map<String, String> labels,
+      BackOff backOff,
+      HollowStep.Rule hollowRule,
+      Reporting hollowReporting,
+      boolean audit,
+      boolean workloads) {
+    this(
+        folder,
+        nodes,
+        hollowNodes,
+        labels,
+        backOff,
+        hollowRule,
+        hollowReporting,
+        audit,
+        workloads,
+        defaultKubernetes());
   }
 
   /// A control plane without nodes in `folder`.
@@ -58,19 +91,46 @@ public record SandboxOptions(
   /// With `count` nodes that have a host of their own.
   public SandboxOptions withNodes(int count) {
     return new SandboxOptions(
-        folder, count, hollowNodes, labels, backOff, hollowRule, hollowReporting, audit, workloads);
+        folder,
+        count,
+        hollowNodes,
+        labels,
+        backOff,
+        hollowRule,
+        hollowReporting,
+        audit,
+        workloads,
+        kubernetes);
   }
 
   /// With `count` nodes that only pretend.
   public SandboxOptions withHollowNodes(int count) {
     return new SandboxOptions(
-        folder, nodes, count, labels, backOff, hollowRule, hollowReporting, audit, workloads);
+        folder,
+        nodes,
+        count,
+        labels,
+        backOff,
+        hollowRule,
+        hollowReporting,
+        audit,
+        workloads,
+        kubernetes);
   }
 
   /// With these labels on every node.
   public SandboxOptions withLabels(Map<String, String> all) {
     return new SandboxOptions(
-        folder, nodes, hollowNodes, all, backOff, hollowRule, hollowReporting, audit, workloads);
+        folder,
+        nodes,
+        hollowNodes,
+        all,
+        backOff,
+        hollowRule,
+        hollowReporting,
+        audit,
+        workloads,
+        kubernetes);
   }
 
   /// With the kubelet's pauses multiplied by `scale`; 0.01 makes a 10-second back-off 100 ms.
@@ -84,25 +144,76 @@ public record SandboxOptions(
         hollowRule,
         hollowReporting,
         audit,
-        workloads);
+        workloads,
+        kubernetes);
   }
 
   /// With hollow nodes whose pretended runs `rule` decides on and of which so much is told.
   public SandboxOptions withHollow(HollowStep.Rule rule, Reporting reporting) {
     return new SandboxOptions(
-        folder, nodes, hollowNodes, labels, backOff, rule, reporting, audit, workloads);
+        folder, nodes, hollowNodes, labels, backOff, rule, reporting, audit, workloads, kubernetes);
   }
 
   /// With each request to the API server written down.
   public SandboxOptions withAudit() {
     return new SandboxOptions(
-        folder, nodes, hollowNodes, labels, backOff, hollowRule, hollowReporting, true, workloads);
+        folder,
+        nodes,
+        hollowNodes,
+        labels,
+        backOff,
+        hollowRule,
+        hollowReporting,
+        true,
+        workloads,
+        kubernetes);
   }
 
   /// With a scheduler, so that ordinary workloads run.
   public SandboxOptions withWorkloads() {
     return new SandboxOptions(
-        folder, nodes, hollowNodes, labels, backOff, hollowRule, hollowReporting, audit, true);
+        folder,
+        nodes,
+        hollowNodes,
+        labels,
+        backOff,
+        hollowRule,
+        hollowReporting,
+        audit,
+        true,
+        kubernetes);
+  }
+
+  /// With a control plane of this version.
+  public SandboxOptions withKubernetes(KubernetesVersion version) {
+    return new SandboxOptions(
+        folder,
+        nodes,
+        hollowNodes,
+        labels,
+        backOff,
+        hollowRule,
+        hollowReporting,
+        audit,
+        workloads,
+        version);
+  }
+
+  /// Installs the control plane and kubectl if they are missing, and returns their directory.
+  public Path provideBinaries() throws IOException {
+    List<KubeProgram> programs = new ArrayList<>(KubeProgram.ALL);
+    if (workloads) {
+      programs.add(KubeProgram.SCHEDULER);
+    }
+    return KubeBinaries.of(System.getenv()).withKubernetes(kubernetes).provide(programs);
+  }
+
+  static KubernetesVersion defaultKubernetes() {
+    try {
+      return KubeBinaries.of(System.getenv()).kubernetes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /// How often each node renews its lease.

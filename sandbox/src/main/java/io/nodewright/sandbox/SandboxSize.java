@@ -2,12 +2,14 @@ package io.nodewright.sandbox;
 
 import io.nodewright.sandbox.hollow.HollowStep;
 import io.nodewright.sandbox.kubelet.ContainerRuntime.Reporting;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options that say what a sandbox is made of; `up` hands them on to `run`.
@@ -16,66 +18,73 @@ final class SandboxSize {
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Nodes with a host of their own (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of nodes that run packages, each in its own root directory (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--hollow",
       paramLabel = "N",
       defaultValue = "0",
-      description = "Nodes that only pretend to run steps (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of hollow nodes, which simulate their pods (default: ${DEFAULT-VALUE}).")
   private int hollow;
 
   @Option(
       names = "--hollow-step",
       paramLabel = "MILLISECONDS",
       defaultValue = "100",
-      description = "How long a pretended step takes (default: ${DEFAULT-VALUE}).")
+      description = "Duration of a step on a hollow node (default: ${DEFAULT-VALUE}).")
   private long hollowStep;
 
   @Option(
       names = "--label",
       paramLabel = "KEY=VALUE",
-      description = "A label for every node; repeatable.")
+      description = "Add a label to every node. Repeatable.")
   private Map<String, String> labels = new TreeMap<>();
 
   @Option(
       names = "--package",
       paramLabel = "IMAGE=DIR",
-      description = "A package folder as the image that a NodeWright names; repeatable.")
+      description = "Serve the package in DIR as IMAGE. Repeatable.")
   private Map<String, Path> packages = new TreeMap<>();
 
-  @Option(names = "--operator", description = "Also run the operator, in the namespace nodewright.")
+  @Option(
+      names = "--operator",
+      description = "Install the Helm chart in the nodewright namespace and run the operator.")
   private boolean operator;
 
   @Option(
       names = "--workloads",
       description =
-          "Also run kube-scheduler; Pods of the image nodewright.local/workload need no process.")
+          "Run kube-scheduler. Pods with the image nodewright.local/workload are simulated.")
   private boolean workloads;
 
-  /// The options as words, for another process.
-  List<String> words() {
-    List<String> words = new ArrayList<>();
-    words.add("--nodes=" + nodes);
-    words.add("--hollow=" + hollow);
-    words.add("--hollow-step=" + hollowStep);
-    labels.forEach((key, value) -> words.add("--label=" + key + "=" + value));
-    packages.forEach(
-        (image, folder) -> words.add("--package=" + image + "=" + folder.toAbsolutePath()));
-    if (operator) {
-      words.add("--operator");
-    }
-    if (workloads) {
-      words.add("--workloads");
-    }
-    return words;
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "Set a chart value, as in Helm. Requires --operator. Repeatable.")
+  private List<String> chartValues = new ArrayList<>();
+
+  @Mixin private KubernetesOption kubernetes = new KubernetesOption();
+
+  List<String> chartValues() {
+    return chartValues;
   }
 
-  /// What to start in `folder`.
+  /// Validates the options and returns what to start in `folder`.
   SandboxOptions in(Path folder) {
+    if (!operator && !chartValues.isEmpty()) {
+      throw new IllegalArgumentException("--set requires --operator");
+    }
+    for (Path source : packages.values()) {
+      if (!Files.isDirectory(source)) {
+        throw new IllegalArgumentException("--package: " + source + " is not a directory");
+      }
+    }
     SandboxOptions options =
         SandboxOptions.in(folder)
+            .withKubernetes(kubernetes.version())
             .withNodes(nodes)
             .withHollowNodes(hollow)
             .withLabels(labels)

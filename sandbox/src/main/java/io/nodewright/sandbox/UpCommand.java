@@ -1,8 +1,11 @@
 package io.nodewright.sandbox;
 
+import io.nodewright.sandbox.process.Checkout;
+import io.nodewright.sandbox.process.Commands;
 import io.nodewright.sandbox.process.HostPrograms;
 import io.nodewright.sandbox.process.LogTail;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,17 +14,20 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 /// Starts a sandbox in the background.
 @Command(
     name = "up",
     description = {
-      "Start a sandbox in the background and return when it can be used.",
-      "A sandbox that runs already is left as it is; one that crashed goes on where it was."
+      "Start a sandbox in the background and wait until it is ready.",
+      "A running sandbox is left unchanged. A crashed one restarts with its data."
     })
 final class UpCommand implements Callable<Integer> {
   private static final int LOG_BYTES = 3000;
 
+  @Spec private CommandSpec spec;
   @Mixin private SandboxSize size = new SandboxSize();
 
   private final SandboxFolder folder;
@@ -32,17 +38,27 @@ final class UpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (folder.running().isEmpty()) {
-      folder.endAll();
-      Process started = start();
-      if (!ready(started)) {
-        System.err.printf(
-            "sandbox up: the sandbox did not start; the end of %s:%n%s%n",
-            folder.log(), LogTail.of(folder.log(), LOG_BYTES));
-        return 1;
+    SandboxOptions options = size.in(folder.path());
+    PrintWriter err = spec.commandLine().getErr();
+    if (folder.running().isPresent()) {
+      err.println(
+          "A sandbox is already running. To change its options, run ./nodewright sandbox down first.");
+    } else {
+      // Install here, where the user can see the progress.
+      Path binaries = options.provideBinaries();
+      if (size.operator()) {
+        ChartRelease.provideHelm();
       }
+      err.printf("Starting Kubernetes %s in %s%n", options.kubernetes(), folder.path());
+      folder.endAll();
+      if (!ready(start())) {
+        throw new IOException(
+            "startup failed; last lines of %s:%n%s"
+                .formatted(folder.log(), LogTail.of(folder.log(), LOG_BYTES).strip()));
+      }
+      err.println("Ready. A matching kubectl is in " + binaries);
     }
-    System.out.println("export KUBECONFIG=" + folder.kubeconfig());
+    spec.commandLine().getOut().println("export KUBECONFIG=" + Commands.quote(folder.kubeconfig()));
     return 0;
   }
 
@@ -54,13 +70,18 @@ final class UpCommand implements Callable<Integer> {
                 HostPrograms.path("setsid"),
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-Xmx384m",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path"),
                 SandboxMain.class.getName(),
                 "run"));
-    command.addAll(size.words());
+    if (size.operator()) {
+      command.add(2, "-Dproject.root=" + Checkout.root());
+    }
+    List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
+    command.addAll(arguments.subList(1, arguments.size()));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("NODEWRIGHT_SANDBOX_DIR", folder.path().toString());
     return builder
@@ -71,7 +92,6 @@ final class UpCommand implements Callable<Integer> {
   }
 
   private boolean ready(Process started) throws InterruptedException {
-    // The first start may build the control plane, which takes minutes: only its end ends the wait.
     while (!Files.exists(folder.ready())) {
       if (started.waitFor(100, TimeUnit.MILLISECONDS)) {
         return false;

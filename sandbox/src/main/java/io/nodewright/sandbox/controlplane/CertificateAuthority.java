@@ -7,6 +7,7 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -16,6 +17,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Date;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERBitString;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
@@ -52,9 +56,28 @@ final class CertificateAuthority {
   private final KeyPair keys = newKeys();
   private final X509Certificate certificate = selfSigned();
 
-  /// The authority's own certificate.
-  X509Certificate certificate() {
-    return certificate;
+  /// A TLS context with a certificate for `localhost` that trusts only this CA.
+  SSLContext localhostTls() {
+    KeyPair holder = newKeys();
+    X509Certificate[] chain = {certify(holder, "localhost", List.of(), List.of("DNS:localhost"))};
+    try {
+      // In memory only; PKCS12 would spend start-up time on encrypting the key.
+      KeyStore store = KeyStore.getInstance("JKS");
+      store.load(null, null);
+      store.setCertificateEntry("ca", certificate);
+      store.setKeyEntry("localhost", holder.getPrivate(), new char[0], chain);
+      KeyManagerFactory identity =
+          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      identity.init(store, new char[0]);
+      TrustManagerFactory trust =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trust.init(store);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(identity.getKeyManagers(), trust.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /// The authority's own certificate as PEM.
@@ -73,9 +96,15 @@ final class CertificateAuthority {
   /// @param groups what groups the user is in
   /// @param addresses names and addresses of a server, as `DNS:…` or `IP:…`; empty for a client
   Identity issue(String user, List<String> groups, List<String> addresses) {
+    KeyPair holder = newKeys();
+    return new Identity(
+        pem("CERTIFICATE", encoded(certify(holder, user, groups, addresses))), keyPem(holder));
+  }
+
+  private X509Certificate certify(
+      KeyPair holder, String user, List<String> groups, List<String> addresses) {
     X500NameBuilder subject = new X500NameBuilder();
     groups.forEach(group -> subject.addRDN(BCStyle.O, group));
-    KeyPair holder = newKeys();
     X509v3CertificateBuilder builder = builder(subject.addRDN(BCStyle.CN, user).build(), holder);
     try {
       builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
@@ -90,7 +119,7 @@ final class CertificateAuthority {
     } catch (CertIOException e) {
       throw new IllegalStateException(e);
     }
-    return new Identity(pem("CERTIFICATE", encoded(sign(builder))), keyPem(holder));
+    return sign(builder);
   }
 
   private X509Certificate selfSigned() {

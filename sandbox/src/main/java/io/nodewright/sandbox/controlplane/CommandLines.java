@@ -91,6 +91,9 @@ record CommandLines(
                 "--authorization-mode=Node,RBAC",
                 "--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement",
                 "--allow-privileged",
+                "--kubelet-certificate-authority=" + key("ca.crt"),
+                "--kubelet-client-certificate=" + key("kubelet-client.crt"),
+                "--kubelet-client-key=" + key("kubelet-client.key"),
                 "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-account-key-file=" + key("service-account.key"),
                 "--service-account-signing-key-file=" + key("service-account.key"),
@@ -108,6 +111,8 @@ record CommandLines(
     return List.of(
         "--bind-address=127.0.0.1",
         "--advertise-address=127.0.0.1",
+        // Only this address of a sandbox node is reachable: it is localhost.
+        "--kubelet-preferred-address-types=InternalDNS",
         "--endpoint-reconciler-type=none");
   }
 
@@ -117,9 +122,6 @@ record CommandLines(
         "--bind-address=0.0.0.0",
         "--advertise-address=" + settings.reach().address(),
         "--enable-aggregator-routing",
-        "--kubelet-certificate-authority=" + key("ca.crt"),
-        "--kubelet-client-certificate=" + key("kubelet-client.crt"),
-        "--kubelet-client-key=" + key("kubelet-client.key"),
         "--kubelet-preferred-address-types=InternalIP");
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One program of the control plane: started, found ready, stopped and started again.
 final class Component {
-  private static final Duration READY_WITHIN = Duration.ofSeconds(60);
+  private static final Duration READY_WITHIN = Duration.ofMinutes(3);
 
   /// The API server would wait a minute for its clients to leave.
   private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -50,6 +50,7 @@ final class Component {
     // Nothing of this user's environment (proxies, Go's settings) is to reach it.
     builder.environment().clear();
     builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
+    builder.environment().put("GOGC", "200"); // trades memory for CPU
     process = LinkedProcesses.start(builder);
     Optional<KnownProcess> known = KnownProcess.running(process.pid());
     if (known.isPresent()) {
@@ -66,7 +67,8 @@ final class Component {
       Await.until(name + " is ready", READY_WITHIN, this::readyOrDead);
     } catch (IllegalStateException e) {
       throw new IllegalStateException(
-          "%s; the end of %s:%n%s".formatted(e.getMessage(), log(), LogTail.of(log(), LOG_BYTES)),
+          "%s; last lines of %s:%n%s"
+              .formatted(e.getMessage(), log(), LogTail.of(log(), LOG_BYTES)),
           e);
     }
   }
@@ -87,6 +89,13 @@ final class Component {
     Files.deleteIfExists(folder.resolve("pids").resolve(name));
   }
 
+  /// Sends SIGKILL without waiting.
+  synchronized void kill() {
+    if (process != null) {
+      process.destroyForcibly();
+    }
+  }
+
   /// Its process id; 0 when it does not run.
   synchronized long pid() {
     return process != null && process.isAlive() ? process.pid() : 0;
@@ -94,7 +103,7 @@ final class Component {
 
   private boolean readyOrDead() {
     if (pid() == 0) {
-      throw new IllegalStateException(name + " has ended before it was ready");
+      throw new IllegalStateException(name + " exited before it became ready");
     }
     return health.ready();
   }

@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
 
 /// The control plane of one sandbox.
 public final class ControlPlane implements AutoCloseable {
@@ -29,6 +30,7 @@ public final class ControlPlane implements AutoCloseable {
   private final CertificateAuthority authority = new CertificateAuthority();
   private final Map<String, Component> components = new LinkedHashMap<>();
   private int apiPort;
+  private int etcdPort;
 
   private ControlPlane(Path folder) {
     this.folder = folder;
@@ -43,12 +45,14 @@ public final class ControlPlane implements AutoCloseable {
     try {
       plane.define(settings);
       plane.component(ETCD).start();
-      // The API server tries until etcd answers, so both can come up together.
+      // An API server that finds no etcd backs off for a second.
+      plane.component(ETCD).awaitReady();
       plane.startAndAwait(API_SERVER);
-      plane.startAndAwait(CONTROLLERS);
+      plane.component(CONTROLLERS).start();
       if (settings.scheduler()) {
         plane.startAndAwait(SCHEDULER);
       }
+      plane.component(CONTROLLERS).awaitReady();
       return plane;
     } catch (IOException | IllegalStateException e) {
       plane.close();
@@ -64,6 +68,16 @@ public final class ControlPlane implements AutoCloseable {
   /// The API server's port.
   public int apiPort() {
     return apiPort;
+  }
+
+  /// The loopback port on which etcd serves clients.
+  public int etcdPort() {
+    return etcdPort;
+  }
+
+  /// TLS for a server on `localhost` that the API server trusts, and that trusts the cluster CA.
+  public SSLContext serverTls() {
+    return authority.localhostTls();
   }
 
   /// Writes into `keys` what a member of the cluster shows: `ca.crt`, `NAME.crt`, `NAME.key` and
@@ -111,6 +125,10 @@ public final class ControlPlane implements AutoCloseable {
   @Override
   public void close() throws IOException {
     for (Component component : List.copyOf(components.values()).reversed()) {
+      // Only etcd has state to flush.
+      if (component != components.get(ETCD)) {
+        component.kill();
+      }
       component.stop();
     }
   }
@@ -118,16 +136,21 @@ public final class ControlPlane implements AutoCloseable {
   private void define(ControlPlaneSettings settings) throws IOException {
     Path keys = Files.createDirectories(folder.resolve("pki"));
     Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rwx------"));
-    List<Integer> ports = FreePorts.choose(5);
+    apiPort = FreePorts.reserve();
+    etcdPort = FreePorts.reserve();
     CommandLines lines =
         new CommandLines(
-            settings, ports.get(0), ports.get(1), ports.get(2), ports.get(3), ports.get(4));
-    apiPort = ports.getFirst();
+            settings,
+            apiPort,
+            FreePorts.reserve(),
+            FreePorts.reserve(),
+            etcdPort,
+            FreePorts.reserve());
     writeKeys(settings.reach(), keys, lines.server());
     if (settings.audit()) {
       Files.writeString(settings.auditPolicy(), AUDIT_POLICY);
     }
-    HttpClient client = HealthCheck.trusting(authority.certificate());
+    HttpClient client = HttpClient.newBuilder().sslContext(authority.localhostTls()).build();
     add(ETCD, lines.etcd(), HealthCheck.at(client, lines.etcdHealth()));
     add(API_SERVER, lines.apiServer(), HealthCheck.at(client, lines.server() + "/readyz"));
     add(CONTROLLERS, lines.controllers(), HealthCheck.at(client, lines.controllersHealth()));
@@ -142,12 +165,8 @@ public final class ControlPlane implements AutoCloseable {
     for (String name : List.of(API_SERVER, CONTROLLERS, SCHEDULER)) {
       write(keys, name, authority.issue(name, List.of(), reach.names()));
     }
-    if (reach.nodes()) {
-      write(
-          keys,
-          "kubelet-client",
-          authority.issue("api-server", List.of(ADMINISTRATORS), List.of()));
-    }
+    write(
+        keys, "kubelet-client", authority.issue("api-server", List.of(ADMINISTRATORS), List.of()));
     String authorityPem = authority.certificatePem();
     Files.writeString(
         kubeconfig(),

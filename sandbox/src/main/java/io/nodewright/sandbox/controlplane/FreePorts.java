@@ -1,30 +1,39 @@
 package io.nodewright.sandbox.controlplane;
 
 import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 
-/// Ports of 127.0.0.1 that nobody listens on.
-final class FreePorts {
+/// Reserves loopback ports for child processes, which bind them some seconds later.
+public final class FreePorts {
+  // Below Linux's ephemeral range, so that an outgoing connection cannot take the port first.
+  private static final int FIRST = 20_000;
+  private static final int END = 30_000;
+  private static final int ATTEMPTS = 1000;
+
+  /// Holding the UDP port of the same number keeps other sandboxes away until this JVM exits.
+  private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
+
   private FreePorts() {}
 
-  /// `count` different ones. They are free now; whoever is quicker may still take one.
-  static List<Integer> choose(int count) throws IOException {
-    List<ServerSocket> held = new ArrayList<>();
-    try {
-      List<Integer> ports = new ArrayList<>();
-      for (int i = 0; i < count; i++) {
-        ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        held.add(socket);
-        ports.add(socket.getLocalPort());
-      }
-      return ports;
-    } finally {
-      for (ServerSocket socket : held) {
-        socket.close();
+  /// Returns a free TCP port that no other sandbox on this machine will choose.
+  public static synchronized int reserve() throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      int port = ThreadLocalRandom.current().nextInt(FIRST, END);
+      try {
+        RESERVATIONS.add(new DatagramSocket(port, loopback));
+        new ServerSocket(port, 1, loopback).close();
+        return port;
+      } catch (BindException _) {
+        // In use; try another.
       }
     }
+    throw new IOException("no free loopback port between %d and %d".formatted(FIRST, END));
   }
 }

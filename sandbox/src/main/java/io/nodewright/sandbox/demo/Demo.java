@@ -1,24 +1,29 @@
 package io.nodewright.sandbox.demo;
 
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.engine.Decision;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
+import io.nodewright.sandbox.ChartRelease;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxNode;
 import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.process.Checkout;
+import io.nodewright.sandbox.process.ShutdownSignal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,8 +34,8 @@ final class Demo implements AutoCloseable {
   /// The resource that is rolled out.
   static final String NODE_WRIGHT = "host-basics";
 
-  private static final String AGENT = "nodewright.local/agent:0.21.0";
-  private static final Duration LOOK = Duration.ofMillis(250);
+  private static final String MANIFEST = "samples/resources/host-basics.yaml";
+  private static final Duration POLL = Duration.ofMillis(500);
 
   /// What each host must have in the end.
   private static final List<String> HOST_FILES =
@@ -46,7 +51,6 @@ final class Demo implements AutoCloseable {
   private final int nodes;
   private final FleetReading fleet;
   private final Engine engine = new Engine();
-  private List<String> last = List.of();
 
   private Demo(Sandbox sandbox, OperatorProcess operator, int nodes, EngineSettings settings) {
     this.sandbox = sandbox;
@@ -56,19 +60,13 @@ final class Demo implements AutoCloseable {
   }
 
   /// Starts the sandbox and the operator, and applies the resource.
-  ///
-  /// @param project the project's folder, for its samples
-  /// @param folder where the sandbox lies
-  /// @param screen told of each step
-  static Demo start(Path project, Path folder, int nodes, Screen screen) throws IOException {
+  static Demo start(SandboxOptions options, Screen screen) throws IOException {
+    Path project = Checkout.root();
     screen.say(
-        "Starting a cluster with "
-            + nodes
-            + " nodes: etcd, kube-apiserver, kube-controller-manager");
-    Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder).withNodes(nodes));
+        "Starting a %d-node Kubernetes %s cluster"
+            .formatted(options.nodes(), options.kubernetes()));
+    Sandbox sandbox = Sandbox.start(options);
     try {
-      sandbox.installKinds();
-      sandbox.images().addAgent(AGENT);
       Path packages = project.resolve("samples/packages");
       sandbox
           .images()
@@ -77,12 +75,17 @@ final class Demo implements AutoCloseable {
           .images()
           .addPackage("nodewright.local/sysctl-lite:2.0.0", packages.resolve("sysctl-lite"));
       sandbox.images().addPackage("nodewright.local/motd:1.0.0", packages.resolve("motd"));
+      screen.say("Installing the Helm chart");
+      ChartRelease release = ChartRelease.install(sandbox, List.of());
       screen.say("Starting the operator");
-      OperatorProcess operator = OperatorProcess.start(sandbox, AGENT, Map.of());
-      screen.say(
-          "Applying samples/resources/host-basics.yaml: three packages, three nodes at a time");
-      sandbox.apply(Files.readString(project.resolve("samples/resources/host-basics.yaml")));
-      return new Demo(sandbox, operator, nodes, EngineSettings.standard(AGENT, "v0.21.0"));
+      OperatorProcess operator = release.startOperator();
+      screen.say("Applying " + MANIFEST + ": three packages, three nodes at a time");
+      sandbox.apply(Files.readString(project.resolve(MANIFEST)));
+      return new Demo(
+          sandbox,
+          operator,
+          options.nodes(),
+          EngineSettings.standard(release.agentImage(), "v0.21.0"));
     } catch (IOException | RuntimeException e) {
       sandbox.close();
       throw e;
@@ -93,54 +96,46 @@ final class Demo implements AutoCloseable {
     return sandbox.kubeconfig();
   }
 
-  Path folder() {
-    return sandbox.folder();
+  /// Shows the rollout until it ends, and returns what went wrong, if anything.
+  Optional<String> watch(Screen screen, Duration timeout, ShutdownSignal shutdown)
+      throws InterruptedException {
+    Instant deadline = Instant.now().plus(timeout);
+    while (!shutdown.received() && operator.alive()) {
+      PublishedStatus status =
+          NodeWrightViews.of(
+                  sandbox.client().resources(NodeWright.class).withName(NODE_WRIGHT).require())
+              .status();
+      screen.progress(
+          Collections.frequency(status.nodeStatus().values(), Status.COMPLETE), nodes, this::table);
+      if (status.status() == Status.COMPLETE) {
+        List<String> missing = missingFiles();
+        return missing.isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                "The rollout completed, but files are missing: " + String.join(", ", missing));
+      }
+      if (status.status() == Status.ERRORING) {
+        return Optional.of("A package failed.");
+      }
+      if (Instant.now().isAfter(deadline)) {
+        return Optional.of(
+            "The rollout timed out after %ds; raise --timeout to wait longer."
+                .formatted(timeout.toSeconds()));
+      }
+      Thread.sleep(POLL);
+    }
+    return Optional.of("The operator exited.");
   }
 
-  /// Shows the rollout until it is complete, has failed, or `patience` is over.
-  ///
-  /// @return whether every node is complete
-  boolean watch(Screen screen, Duration patience) throws InterruptedException {
-    Instant end = Instant.now().plus(patience);
-    Status status = Status.UNKNOWN;
-    while (Instant.now().isBefore(end)
-        && status != Status.COMPLETE
-        && status != Status.ERRORING
-        && operator.alive()) {
-      Thread.sleep(LOOK);
-      status = look(screen).orElse(status);
-    }
-    if (!operator.alive()) {
-      screen.say("The operator has ended; its log: " + operator.log());
-    }
-    return status == Status.COMPLETE;
-  }
-
-  private Optional<Status> look(Screen screen) {
-    FleetSnapshot seen;
-    try {
-      seen = fleet.now();
-    } catch (KubernetesClientException e) {
-      return Optional.empty(); // looked at again soon
-    }
-    NodeWrightView view = seen.nodeWrights().get(NODE_WRIGHT);
-    if (view == null || !view.status().present()) {
-      return Optional.empty();
-    }
-    Decision decision = engine.decide(seen, NODE_WRIGHT, Instant.now());
-    Picture picture = Picture.of(seen, view, decision);
-    screen.show(picture);
-    last = picture.lines();
-    return Optional.of(view.status().status());
-  }
-
-  /// The table as it was shown last.
+  /// The current state of each package on each node.
   List<String> table() {
-    return last;
+    FleetSnapshot seen = fleet.now();
+    NodeWrightView view = Objects.requireNonNull(seen.nodeWrights().get(NODE_WRIGHT));
+    return Picture.of(seen, view, engine.decide(seen, NODE_WRIGHT, Instant.now())).lines();
   }
 
   /// Files that a host should have after the rollout and does not, as `node: path`.
-  List<String> missingFiles() {
+  private List<String> missingFiles() {
     List<String> missing = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
       SandboxNode node = sandbox.node("node-" + i);
@@ -168,7 +163,7 @@ final class Demo implements AutoCloseable {
               try {
                 operator.trainStarts();
               } catch (IOException e) {
-                LOG.debug("no cache for the next demo", e);
+                LOG.debug("failed to create the operator's AOT cache", e);
               }
             });
   }

@@ -1,42 +1,49 @@
 package io.nodewright.sandbox.demo;
 
+import io.nodewright.sandbox.KubernetesOption;
+import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.process.Commands;
 import io.nodewright.sandbox.process.FolderRemoval;
+import io.nodewright.sandbox.process.ShutdownSignal;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `nodewright demo`: a cluster on this computer, and a rollout on it that can be watched.
 @Command(
     name = "demo",
-    description = "Roll three sample packages out on a cluster of its own, and show it.",
+    description = "Start a temporary cluster and roll out three sample packages.",
     mixinStandardHelpOptions = true)
 public final class DemoMain implements Callable<Integer> {
 
-  @Option(names = "--once", description = "End with the outcome: 0 when every host was changed.")
+  @Option(
+      names = "--once",
+      description = "Exit after the rollout, with status 0 if every host was changed.")
   private boolean once;
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "6",
-      description = "How many nodes (default: ${DEFAULT-VALUE}).")
+      description = "Number of nodes (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
-      names = "--patience",
+      names = {"--timeout", "--patience"},
       paramLabel = "SECONDS",
       defaultValue = "300",
-      description = "How long to wait for the end (default: ${DEFAULT-VALUE}).")
-  private int patience;
+      description = "Time limit for the rollout (default: ${DEFAULT-VALUE}).")
+  private int timeout;
+
+  @Mixin private KubernetesOption kubernetes = new KubernetesOption();
 
   private DemoMain() {}
 
@@ -57,26 +64,50 @@ public final class DemoMain implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path project = Path.of(System.getProperty("project.root", "."));
+    if (nodes < 1) {
+      throw new IllegalArgumentException("--nodes must be at least 1, got " + nodes);
+    }
     Path folder = Files.createTempDirectory("nodewright-demo");
-    Screen screen = new Screen(System.out, onTerminal() && !once);
-    CountDownLatch told = new CountDownLatch(1);
-    CountDownLatch ended = new CountDownLatch(1);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> end(told, ended), "demo-end"));
-    try (Demo demo = Demo.start(project, folder, nodes, screen)) {
-      boolean complete = demo.watch(screen, Duration.ofSeconds(patience));
-      boolean green = outcome(demo, complete, screen);
-      if (!once) {
-        lookAround(demo, screen);
-        demo.prepareNext();
-        told.await();
+    SandboxOptions options =
+        SandboxOptions.in(folder).withNodes(nodes).withKubernetes(kubernetes.version());
+    try (ShutdownSignal shutdown = new ShutdownSignal()) {
+      boolean succeeded = false;
+      try {
+        succeeded = run(options, shutdown);
+      } catch (IOException | RuntimeException e) {
+        // Ctrl-C also stops the control plane, which fails the requests in progress.
+        if (!shutdown.received()) {
+          throw e;
+        }
       }
-      return green ? 0 : 1;
-    } finally {
-      if (once) {
+      if (succeeded || shutdown.received()) {
         FolderRemoval.of(folder);
       }
-      ended.countDown();
+      return succeeded ? 0 : 1;
+    }
+  }
+
+  private boolean run(SandboxOptions options, ShutdownSignal shutdown)
+      throws IOException, InterruptedException {
+    Screen screen = new Screen(System.out, onTerminal());
+    try (Demo demo = Demo.start(options, screen)) {
+      Optional<String> failure = demo.watch(screen, Duration.ofSeconds(timeout), shutdown);
+      if (shutdown.received()) {
+        return false;
+      }
+      screen.draw(demo.table());
+      screen.say(failure.orElse("All " + nodes + " hosts are changed."));
+      if (failure.isPresent()) {
+        screen.say("See logs/ and pods/ in " + options.folder());
+      } else if (once) {
+        screen.say("To keep the cluster running, omit --once.");
+      }
+      if (!once) {
+        suggestCommands(demo, options.provideBinaries(), screen);
+        demo.prepareNext();
+        shutdown.await();
+      }
+      return failure.isEmpty();
     }
   }
 
@@ -84,43 +115,16 @@ public final class DemoMain implements Callable<Integer> {
     return Optional.ofNullable(System.console()).map(Console::isTerminal).orElse(false);
   }
 
-  private boolean outcome(Demo demo, boolean complete, Screen screen) {
+  private static void suggestCommands(Demo demo, Path binaries, Screen screen) {
     screen.say("");
-    demo.table().forEach(screen::say);
-    List<String> missing = demo.missingFiles();
-    if (complete && missing.isEmpty()) {
-      screen.say("All " + nodes + " hosts are changed.");
-      if (once) {
-        screen.say("./nodewright demo, without --once, keeps the cluster for a look around.");
-      }
-      return true;
-    }
-    screen.say(
-        complete
-            ? "The rollout is complete, but files are missing: " + String.join(", ", missing)
-            : "The rollout is not complete; the operator's log is in "
-                + demo.folder().resolve("logs"));
-    return false;
-  }
-
-  private static void lookAround(Demo demo, Screen screen) {
-    screen.say("");
-    screen.say("Look around:");
-    screen.say("  export KUBECONFIG=" + demo.kubeconfig());
+    screen.say("To explore the cluster, run in another terminal:");
+    screen.say("  export KUBECONFIG=" + Commands.quote(demo.kubeconfig()));
+    screen.say("  export PATH=" + Commands.quote(binaries) + ":\"$PATH\"");
     screen.say("  kubectl get nodewrights");
     screen.say("  kubectl get nodewright " + Demo.NODE_WRIGHT + " -o yaml");
     screen.say("  kubectl get events --sort-by=.metadata.creationTimestamp");
-    screen.say("  cat " + demo.hostOf("node-0").resolve("etc/motd.d/50-nodewright-motd"));
-    screen.say("Ctrl-C ends the cluster.");
-  }
-
-  /// A signal ends this process only after the sandbox has ended.
-  private static void end(CountDownLatch told, CountDownLatch ended) {
-    told.countDown();
-    try {
-      ended.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    screen.say(
+        "  cat " + Commands.quote(demo.hostOf("node-0").resolve("etc/motd.d/50-nodewright-motd")));
+    screen.say("Press Ctrl-C to stop and delete the cluster.");
   }
 }

@@ -19,10 +19,7 @@ import java.util.TreeMap;
 /// Nodes × packages at one moment, with the reason for each wait, as lines of text.
 ///
 /// @param lines the table and what follows it
-/// @param complete nodes that are complete
-/// @param total nodes in scope
-/// @param status the NodeWright's status word
-record Picture(List<String> lines, int complete, int total, String status) {
+record Picture(List<String> lines) {
 
   private static final int CELL = 12;
 
@@ -40,8 +37,7 @@ record Picture(List<String> lines, int complete, int total, String status) {
     List<String> lines = new ArrayList<>();
     StringBuilder head = new StringBuilder(cell("NODE", CELL + 2));
     packages.forEach(spec -> head.append(cell(spec.name().toUpperCase(Locale.ROOT), CELL)));
-    lines.add(head + cell("STATUS", CELL) + "WAITS FOR");
-    int complete = 0;
+    lines.add(head + cell("STATUS", CELL) + "WAITING FOR");
     for (String name : decision.status().nodeStatus().keySet()) {
       NodeView node = Optional.ofNullable(seen.nodes().get(name)).orElseThrow();
       StringBuilder row = new StringBuilder(cell(name, CELL + 2));
@@ -50,13 +46,8 @@ record Picture(List<String> lines, int complete, int total, String status) {
       String status = word(decision, name);
       row.append(cell(status, CELL)).append(waits(decision, name));
       lines.add(row.toString().stripTrailing());
-      complete += status.equals("complete") ? 1 : 0;
     }
-    return new Picture(
-        lines,
-        complete,
-        decision.status().nodeStatus().size(),
-        nodeWright.status().status().word());
+    return new Picture(lines);
   }
 
   private static String word(Decision decision, String node) {

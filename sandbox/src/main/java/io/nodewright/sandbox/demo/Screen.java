@@ -2,51 +2,45 @@ package io.nodewright.sandbox.demo;
 
 import java.io.PrintStream;
 import java.util.List;
+import java.util.function.Supplier;
 
-/// Where the picture is shown: redrawn in place on a terminal; elsewhere a line for each change.
+/// The demo's output: a table that is redrawn on a terminal, or a short progress log in a pipe.
 final class Screen {
-
   private final PrintStream out;
   private final boolean terminal;
-  private int drawn;
-  private List<String> last = List.of();
+  private List<String> drawn = List.of();
+  private long reported;
 
   Screen(PrintStream out, boolean terminal) {
     this.out = out;
     this.terminal = terminal;
   }
 
-  /// A line that stays.
+  /// Prints a line that is never redrawn.
   void say(String line) {
-    drawn = 0;
+    drawn = List.of();
     out.println(line);
   }
 
-  /// Shows the picture as it is now.
-  void show(Picture picture) {
-    if (picture.lines().equals(last)) {
-      return;
-    }
+  /// Reports progress. The `table` takes several API requests, so only a terminal asks for it.
+  void progress(long complete, int total, Supplier<List<String>> table) {
     if (terminal) {
-      redraw(picture);
-    } else {
-      out.printf("%d/%d nodes complete%n", picture.complete(), picture.total());
-      picture.lines().stream().filter(line -> !last.contains(line)).forEach(out::println);
+      draw(table.get());
+    } else if (complete != reported) {
+      out.printf("%d/%d nodes complete%n", complete, total);
+      reported = complete;
     }
-    last = picture.lines();
   }
 
-  private void redraw(Picture picture) {
-    if (drawn > 0) {
-      out.print("\033[" + drawn + "A");
+  /// Prints `table`; on a terminal, in place of the previous one.
+  void draw(List<String> table) {
+    if (!terminal) {
+      table.forEach(out::println);
+    } else if (!table.equals(drawn)) {
+      String up = drawn.isEmpty() ? "" : "\033[" + drawn.size() + "A";
+      // Line wrapping is off while drawing, so that each row takes exactly one line.
+      out.print(up + "\033[J\033[?7l" + String.join("\n", table) + "\033[?7h\n");
+      drawn = table;
     }
-    for (String line : picture.lines()) {
-      out.print(line + "\033[K\n");
-    }
-    out.printf(
-        "%d/%d nodes complete, NodeWright %s\033[K%n",
-        picture.complete(), picture.total(), picture.status());
-    drawn = picture.lines().size() + 1;
-    out.flush();
   }
 }

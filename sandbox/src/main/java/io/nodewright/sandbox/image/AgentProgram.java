@@ -29,16 +29,19 @@ final class AgentProgram {
 
   private AgentProgram() {}
 
-  /// Copies the agent's jars from this JVM's class path into `layer`, with a cache that makes it
-  /// start fast.
+  /// The agent's entries on this JVM's class path.
+  static List<Path> currentBuild() {
+    return NEEDED.stream().map(AgentProgram::source).toList();
+  }
+
+  /// Copies the agent's `classPath` into `layer`, with a cache that makes it start fast.
   ///
   /// @param keep where such caches are kept from one sandbox to the next
   /// @return the command that starts the agent
-  static List<String> install(Path layer, Path keep) throws IOException {
+  static List<String> install(List<Path> classPath, Path layer, Path keep) throws IOException {
     Path folder = Files.createDirectories(layer.resolve(FOLDER));
     List<Path> jars = new ArrayList<>();
-    for (String name : NEEDED) {
-      Path source = source(name);
+    for (Path source : classPath) {
       Path copy = folder.resolve(jars.size() + "-" + source.getFileName());
       FolderCopy.of(source, copy);
       jars.add(copy);

@@ -16,7 +16,7 @@ public record ImageInbox(Path folder) {
   /// Offers the package in `source` under `reference`.
   public void offer(String reference, Path source) throws IOException {
     if (!Files.isDirectory(source)) {
-      throw new IOException(source + ": is no folder");
+      throw new IOException(source + " is not a directory");
     }
     Files.createDirectories(folder);
     Files.writeString(file(reference), source.toAbsolutePath().toString());

@@ -71,8 +71,13 @@ public final class ImageStore {
   ///
   /// @throws IllegalStateException when the agent is not on the class path
   public void addAgent(String reference) throws IOException {
+    addAgent(reference, AgentProgram.currentBuild());
+  }
+
+  /// Adds the agent of another build.
+  public void addAgent(String reference, List<Path> classPath) throws IOException {
     Path layer = newLayer();
-    List<String> command = AgentProgram.install(layer, AGENT_CACHES);
+    List<String> command = AgentProgram.install(classPath, layer, AGENT_CACHES);
     put(reference, List.of(layer), Image.Ground.USR_AND_JDK, Image.Config.running(command));
   }
 

@@ -14,7 +14,7 @@ public record BackOff(double scale) {
 
   public BackOff {
     if (!(scale > 0)) {
-      throw new IllegalArgumentException("scale of the back-off: " + scale + " is not above 0");
+      throw new IllegalArgumentException("back-off scale must be positive, got " + scale);
     }
   }
 

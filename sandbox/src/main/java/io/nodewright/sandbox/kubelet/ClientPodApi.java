@@ -58,7 +58,7 @@ final class ClientPodApi implements PodApi {
       case INVALID -> {
         LOG.atWarn()
             .addKeyValue("pod", pod.getMetadata().getName())
-            .log("the API server refuses a status: {}", answer.problem());
+            .log("pod status update rejected: {}", answer.problem());
         yield Answer.GONE;
       }
       default -> answer.taken() ? Answer.DONE : Answer.TRY_AGAIN;

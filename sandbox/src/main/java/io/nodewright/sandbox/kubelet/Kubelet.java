@@ -95,7 +95,7 @@ public final class Kubelet implements AutoCloseable {
                 worker.run();
               } catch (RuntimeException e) {
                 // One pod that we fail on is to stop no other.
-                LOG.error("the work on pod {} broke off", uid, e);
+                LOG.error("worker for pod {} failed", uid, e);
               }
               done(uid);
               worker.removeIfDeleted();

@@ -123,7 +123,7 @@ public final class Host implements AutoCloseable {
       try {
         bootId = powerOn();
       } catch (IOException e) {
-        LOG.atError().addKeyValue("node", name).log("the node stays down", e);
+        LOG.atError().addKeyValue("node", name).log("node failed to reboot", e);
         on = false;
         return;
       }

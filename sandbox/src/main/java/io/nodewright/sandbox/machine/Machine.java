@@ -63,7 +63,7 @@ public final class Machine implements AutoCloseable {
     if (init.isEmpty()) {
       outer.destroyForcibly();
       throw new IOException(
-          "%s does not boot; the end of %s:%n%s"
+          "%s failed to boot; last lines of %s:%n%s"
               .formatted(settings.name(), log, LogTail.of(log, LOG_BYTES)));
     }
     init.get().write(folder.path().resolve("machine.pid"));

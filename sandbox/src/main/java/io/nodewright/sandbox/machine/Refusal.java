@@ -19,18 +19,17 @@ final class Refusal {
   /// The error for a user who may not, from what `unshare` said.
   static String text(String problem) {
     StringBuilder text =
-        new StringBuilder(
-            "nodes need root or user namespaces, and this user may not make any: " + problem);
+        new StringBuilder("sandbox nodes need root or unprivileged user namespaces: " + problem);
     for (Setting setting : SETTINGS) {
       if (setting.forbids()) {
         text.append(
-            "%n%s is %s here; as root: sysctl -w %s=%s"
+            "%n%s is %s; to change it, run: sudo sysctl -w %s=%s"
                 .formatted(
                     setting.sysctl(), setting.value(), setting.sysctl(), setting.allowing()));
       }
     }
     return text.append(
-            "%nIn a container: allow the system calls unshare, setns and mount (seccomp), or run as root."
+            "%nIn a container, the seccomp profile must allow unshare, setns and mount."
                 .formatted())
         .toString();
   }

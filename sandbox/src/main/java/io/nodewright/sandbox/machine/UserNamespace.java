@@ -47,7 +47,7 @@ public final class UserNamespace implements AutoCloseable {
     if (!root) {
       throw new IllegalStateException(Refusal.text(problem));
     }
-    LOG.atInfo().log("machines run without a user namespace: {}", problem);
+    LOG.atInfo().log("running nodes without a user namespace: {}", problem);
     return new UserNamespace(hold(List.of()), false);
   }
 
@@ -87,7 +87,7 @@ public final class UserNamespace implements AutoCloseable {
   private static boolean joins(Process holder) {
     String ours = namespace(ProcessHandle.current().pid(), "");
     Await.until(
-        "the user namespace is made",
+        "the user namespace exists",
         Duration.ofSeconds(10),
         () -> !holder.isAlive() || !namespace(holder.pid(), ours).equals(ours));
     return holder.isAlive();

@@ -32,8 +32,8 @@ public final class Heartbeats implements AutoCloseable {
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("heartbeat-", 0).factory());
 
   /// @param period how often each node renews its lease
-  public Heartbeats(KubernetesClient client, Duration period) {
-    this.registrar = new NodeRegistrar(client);
+  public Heartbeats(KubernetesClient client, KubeletInfo kubelet, Duration period) {
+    this.registrar = new NodeRegistrar(client, kubelet);
     this.period = period;
   }
 

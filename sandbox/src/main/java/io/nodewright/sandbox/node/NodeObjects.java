@@ -26,7 +26,7 @@ final class NodeObjects {
   private NodeObjects() {}
 
   /// The Node, ready.
-  static Node node(NodeIdentity identity, String architecture, Instant now) {
+  static Node node(NodeIdentity identity, KubeletInfo kubelet, String architecture, Instant now) {
     Map<String, String> labels = new TreeMap<>();
     labels.put("kubernetes.io/hostname", identity.name());
     labels.put("kubernetes.io/os", "linux");
@@ -39,12 +39,13 @@ final class NodeObjects {
         .endMetadata()
         .withNewSpec()
         .endSpec()
-        .withStatus(status(identity, architecture, now))
+        .withStatus(status(identity, kubelet, architecture, now))
         .build();
   }
 
   /// A Node's status, ready.
-  static NodeStatus status(NodeIdentity identity, String architecture, Instant now) {
+  static NodeStatus status(
+      NodeIdentity identity, KubeletInfo kubelet, String architecture, Instant now) {
     Map<String, Quantity> capacity =
         Map.of(
             "cpu", new Quantity("8"),
@@ -57,13 +58,17 @@ final class NodeObjects {
         .withConditions(conditions(now))
         .addNewAddress(identity.address(), "InternalIP")
         .addNewAddress(identity.name(), "Hostname")
+        .addNewAddress("localhost", "InternalDNS")
+        .withNewDaemonEndpoints()
+        .withNewKubeletEndpoint(kubelet.port())
+        .endDaemonEndpoints()
         .withNewNodeInfo()
         .withArchitecture(architecture)
         .withBootID(identity.bootId())
         .withContainerRuntimeVersion(identity.runtime())
         .withKernelVersion(System.getProperty("os.version"))
         .withKubeProxyVersion("")
-        .withKubeletVersion("v1.34.4")
+        .withKubeletVersion(kubelet.version())
         .withMachineID(identity.name())
         .withOperatingSystem("linux")
         .withOsImage("NodeWright sandbox node")

@@ -16,9 +16,11 @@ final class NodeRegistrar {
 
   private final KubernetesClient client;
   private final ApiRequests requests;
+  private final KubeletInfo kubelet;
   private final String architecture;
 
-  NodeRegistrar(KubernetesClient client) {
+  NodeRegistrar(KubernetesClient client, KubeletInfo kubelet) {
+    this.kubelet = kubelet;
     this.client = client;
     this.requests = new ApiRequests(client);
     this.architecture =
@@ -30,7 +32,7 @@ final class NodeRegistrar {
 
   /// Makes the node, or brings one that a sandbox before this one made up to date.
   void register(NodeIdentity identity) {
-    Node node = NodeObjects.node(identity, architecture, Instant.now());
+    Node node = NodeObjects.node(identity, kubelet, architecture, Instant.now());
     Node made;
     try {
       made = client.nodes().resource(node).create();
@@ -69,7 +71,7 @@ final class NodeRegistrar {
   ///
   /// @return how the API server answered
   ApiRequests.Answer patchStatus(NodeIdentity identity) {
-    return patch(identity, NodeObjects.status(identity, architecture, Instant.now()));
+    return patch(identity, NodeObjects.status(identity, kubelet, architecture, Instant.now()));
   }
 
   /// Writes a condition of the node's, as a kubelet does that is not well.

@@ -26,7 +26,7 @@ record LinkedFolder(Map<String, byte[]> files, int mode) {
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
       Path path = real.resolve(file.getKey()).normalize();
       if (!path.startsWith(real)) {
-        throw new IOException(file.getKey() + ": leads out of the volume");
+        throw new IOException(file.getKey() + ": path escapes the volume");
       }
       Files.createDirectories(path.getParent());
       Files.write(path, file.getValue());

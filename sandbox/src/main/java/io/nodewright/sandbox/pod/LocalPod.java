@@ -75,7 +75,7 @@ final class LocalPod implements PodHome {
           "CreateContainerConfigError", String.valueOf(e.getMessage()));
     } catch (KubernetesClientException e) {
       return new StartOutcome.NotCreated(
-          "CreateContainerConfigError", "the API server does not answer: " + e.getMessage());
+          "CreateContainerConfigError", "API request failed: " + e.getMessage());
     } catch (IOException e) {
       return new StartOutcome.NotCreated("CreateContainerError", String.valueOf(e.getMessage()));
     }
@@ -87,7 +87,7 @@ final class LocalPod implements PodHome {
       FolderRemoval.of(folders.here());
     } catch (IOException e) {
       // A container that mounted something below its own folder may hold it; it goes with the node.
-      LOG.atDebug().log("the folder of a pod stays: {}", e.getMessage());
+      LOG.atDebug().log("failed to remove the pod directory: {}", e.getMessage());
     }
   }
 

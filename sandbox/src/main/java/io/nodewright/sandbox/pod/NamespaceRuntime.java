@@ -56,7 +56,7 @@ public final class NamespaceRuntime implements ContainerRuntime {
     } catch (ConfigurationMissing e) {
       return new PodOpening.Waiting(String.valueOf(e.getMessage()));
     } catch (KubernetesClientException e) {
-      return new PodOpening.Waiting("the API server does not answer: " + e.getMessage());
+      return new PodOpening.Waiting("API request failed: " + e.getMessage());
     } catch (IOException e) {
       return new PodOpening.Waiting("MountVolume.SetUp failed: " + e.getMessage());
     }

@@ -13,11 +13,23 @@ record PodFolders(Path here, String inNode, Path logs) {
 
   /// The folders of `pod`, with its logs below `logs`.
   static PodFolders of(Pod pod, NodeFolder node, Path logs) {
+    String uid = pod.getMetadata().getUid();
+    return new PodFolders(node.pod(uid), NodeFolder.podInNode(uid), logsOf(pod, logs));
+  }
+
+  /// The log file of one run of a container, below the log directory of all pods.
+  static Path logOf(Pod pod, String container, int attempt, Path logs) {
+    return logsOf(pod, logs).resolve(logPath(container, attempt));
+  }
+
+  private static Path logsOf(Pod pod, Path logs) {
     var metadata = pod.getMetadata();
-    String name =
-        "%s_%s_%s".formatted(metadata.getNamespace(), metadata.getName(), metadata.getUid());
-    return new PodFolders(
-        node.pod(metadata.getUid()), NodeFolder.podInNode(metadata.getUid()), logs.resolve(name));
+    return logs.resolve(
+        "%s_%s_%s".formatted(metadata.getNamespace(), metadata.getName(), metadata.getUid()));
+  }
+
+  private static String logPath(String container, int attempt) {
+    return container + "/" + attempt + ".log";
   }
 
   /// The folder of the container `name` in its run number `attempt`.
@@ -32,7 +44,7 @@ record PodFolders(Path here, String inNode, Path logs) {
 
   /// The log of the container `name` in its run number `attempt`.
   Path log(String name, int attempt) {
-    return logs.resolve(name).resolve(attempt + ".log");
+    return logs.resolve(logPath(name, attempt));
   }
 
   private static String containerPath(String name, int attempt) {

@@ -54,7 +54,7 @@ final class VolumeContent {
       return new LinkedFolder(files, mode(volume.getProjected().getDefaultMode()));
     }
     throw new ConfigurationMissing(
-        "volume \"%s\": a sandbox has no volumes of this kind".formatted(volume.getName()));
+        "volume \"%s\": the sandbox does not support this volume type".formatted(volume.getName()));
   }
 
   private Map<String, byte[]> projected(VolumeProjection projection) throws ConfigurationMissing {

@@ -16,18 +16,24 @@ public final class Await {
   /// @param what the condition in words, for the error
   /// @throws IllegalStateException when it does not hold within `bound`
   public static void until(String what, Duration bound, BooleanSupplier holds) {
+    until(what, bound, PAUSE, holds);
+  }
+
+  /// The same with a poll `interval`, for conditions that are expensive to check.
+  public static void until(String what, Duration bound, Duration interval, BooleanSupplier holds) {
     Instant end = Instant.now().plus(bound);
     while (!holds.getAsBoolean()) {
       if (Instant.now().isAfter(end)) {
-        throw new IllegalStateException("timed out after " + bound + " waiting until " + what);
+        throw new IllegalStateException(
+            "timed out after " + bound.toSeconds() + "s waiting until " + what);
       }
-      pause();
+      pause(interval);
     }
   }
 
-  private static void pause() {
+  private static void pause(Duration interval) {
     try {
-      TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
+      TimeUnit.MILLISECONDS.sleep(interval.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while waiting", e);

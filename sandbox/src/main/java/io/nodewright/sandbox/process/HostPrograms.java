@@ -25,7 +25,7 @@ public final class HostPrograms {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    "%s: not installed on this computer; install the package %s"
+                    "%s not found; install the %s package"
                         .formatted(name, PACKAGE_OF.getOrDefault(name, "util-linux"))));
   }
 

@@ -7,8 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /// One process of this computer, for good: the kernel gives a pid again, but not with the same
 /// start time.
@@ -88,24 +86,20 @@ public record KnownProcess(long pid, long startTicks) {
     handle.ifPresent(
         process -> {
           process.destroy();
-          if (!gone(process, patience)) {
+          if (!gone(patience)) {
             process.destroyForcibly();
-            gone(process, Duration.ofSeconds(10));
+            gone(Duration.ofSeconds(10));
           }
         });
   }
 
-  private static boolean gone(ProcessHandle process, Duration patience) {
+  /// Polls, because `ProcessHandle.onExit` also waits until the parent has reaped the process.
+  private boolean gone(Duration patience) {
     try {
-      process.onExit().get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      Await.until("process " + pid + " exits", patience, () -> !alive());
       return true;
-    } catch (TimeoutException e) {
+    } catch (IllegalStateException e) {
       return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    } catch (java.util.concurrent.ExecutionException e) {
-      throw new IllegalStateException(e);
     }
   }
 }

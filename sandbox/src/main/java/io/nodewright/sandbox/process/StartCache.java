@@ -1,9 +1,12 @@
 package io.nodewright.sandbox.process;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -12,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 /// cannot be made, the program starts all the same.
 public final class StartCache {
   private static final int WITHIN_SECONDS = 60;
+  private static final Duration KEEP_UNUSED = Duration.ofMinutes(30);
 
   private StartCache() {}
 
@@ -46,7 +50,8 @@ public final class StartCache {
       return List.of();
     }
     Path cache = file(keep, command, classPath);
-    return Files.exists(cache) ? List.of(cache) : List.of();
+    // The modification time records the last use; setting it fails if there is no cache.
+    return cache.toFile().setLastModified(System.currentTimeMillis()) ? List.of(cache) : List.of();
   }
 
   /// Waits until the process of a training has ended, and ends it when it takes too long.
@@ -80,15 +85,26 @@ public final class StartCache {
     return Integer.toHexString(all.toString().hashCode());
   }
 
+  /// Recently used caches stay, because a sandbox of another build may be about to open one.
+  private static void removeUnused(Path keep) throws IOException {
+    long cutoff = Instant.now().minus(KEEP_UNUSED).toEpochMilli();
+    try (DirectoryStream<Path> caches = Files.newDirectoryStream(keep, "*.aot")) {
+      for (Path cache : caches) {
+        if (cache.toFile().lastModified() < cutoff) {
+          Files.deleteIfExists(cache);
+        }
+      }
+    }
+  }
+
   private static void make(Path keep, Path cache, Training training) throws IOException {
-    Path folder = Files.createTempDirectory("nodewright-cache");
+    Path folder = Files.createTempDirectory(Files.createDirectories(keep), "training");
     try {
       Path made = folder.resolve("program.aot");
       training.run("-XX:AOTCacheOutput=" + made);
       if (Files.exists(made)) {
-        FolderRemoval.of(keep); // those of earlier builds; sandboxes have copies
-        Files.createDirectories(keep);
-        Files.move(made, cache, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(made, cache, StandardCopyOption.ATOMIC_MOVE);
+        removeUnused(keep);
       }
     } finally {
       FolderRemoval.of(folder);

@@ -26,9 +26,10 @@ fail() {
   [ -s "$own/start-error" ] || echo "$*" >"$own/start-error"
   exit 128
 }
-trap 'fail "the container cannot be set up: line $LINENO of container.sh; see its log"' ERR
+trap 'fail "container setup failed at line $LINENO of container.sh; see the container log"' ERR
 
-# inside PATH: PATH below the container's root. Links of the image are followed there and not here.
+# inside PATH: sets REPLY to PATH below the container's root, resolving links within that root.
+# This script avoids subshells and batches commands: forks dominate a container's start-up time.
 inside() {
   local rest=$1 at=$root part link hops=0
   while [ -n "$rest" ]; do
@@ -48,17 +49,17 @@ inside() {
       at=$at/$part
     fi
   done
-  printf '%s\n' "$at"
+  REPLY=$at
 }
 
 # attach OPTION SOURCE TARGET: shows a file or folder of the node in the container.
 attach() {
-  local target
-  target=$(inside "$3")
+  inside "$3"
+  local target=$REPLY
   if [ -d "$2" ]; then
-    mkdir -p "$target"
+    [ -d "$target" ] || mkdir -p "$target"
   else
-    mkdir -p "${target%/*}"
+    [ -d "${target%/*}" ] || mkdir -p "${target%/*}"
     [ -e "$target" ] || : >"$target"
   fi
   mount --rbind "$2" "$target"
@@ -80,7 +81,10 @@ mount_one() {
   esac
   attach "$option" "$source" "$target"
   # A container that shows the node's root would show its own root in it again.
-  [ "$source" != / ] || umount --lazy "$(inside "$target$root")" 2>/dev/null || true
+  if [ "$source" = / ]; then
+    inside "$target$root"
+    umount --lazy "$REPLY" 2>/dev/null || true
+  fi
 }
 
 # The node's devices in a folder of the container's own, where it finds its termination log too.
@@ -88,8 +92,13 @@ mount_devices() {
   local name
   mkdir -p "$root/dev"
   mount -t tmpfs -o mode=755 tmpfs "$root/dev"
-  for name in null zero full random urandom tty kmsg pts shm; do attach rw "/dev/$name" "/dev/$name"; done
-  for name in fd stdin stdout stderr ptmx; do cp -P "/dev/$name" "$root/dev/$name"; done
+  mkdir "$root"/dev/{pts,shm}
+  for name in null zero full random urandom tty kmsg pts shm; do
+    [ -d "/dev/$name" ] || : >"$root/dev/$name"
+    echo "/dev/$name $root/dev/$name none rbind"
+  done >"$own/fstab"
+  mount --all --fstab "$own/fstab"
+  cp -P /dev/{fd,stdin,stdout,stderr,ptmx} "$root/dev"
 }
 
 mount_root() {
@@ -110,15 +119,15 @@ mount_root() {
 
 # check_program PATH NAME: says so when NAME is no program below the root.
 check_program() {
-  local folder candidate
+  local folder
   if [[ $2 == */* ]]; then
-    candidate=$(inside "$2")
-    [ -x "$candidate" ] || fail "exec: \"$2\": stat $2: no such file or directory"
+    inside "$2"
+    [ -x "$REPLY" ] || fail "exec: \"$2\": stat $2: no such file or directory"
     return
   fi
   while read -r -d : folder; do
-    candidate=$(inside "$folder/$2")
-    [ ! -x "$candidate" ] || return 0
+    inside "$folder/$2"
+    [ ! -x "$REPLY" ] || return 0
   done <<<"$1:"
   fail "exec: \"$2\": executable file not found in \$PATH"
 }
@@ -134,7 +143,8 @@ shift 5
 environment=("${@:1:count}")
 shift "$count"
 check_program "$search" "$1"
-mkdir -p "$(inside "$workdir")"
+inside "$workdir"
+[ -d "$REPLY" ] || mkdir -p "$REPLY"
 trap - ERR
 identity=()
 [ -z "$user" ] || identity=(--setgid "${user#*:}" --setuid "${user%:*}")

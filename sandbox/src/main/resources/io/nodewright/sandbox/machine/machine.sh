@@ -25,8 +25,9 @@ show() {
 
 mount_usr() {
   mkdir -p "$host/usr" "$node/usr/upper" "$node/usr/work"
-  mount -t overlay overlay "$host/usr" \
-    -o "lowerdir=/usr,upperdir=$node/usr/upper,workdir=$node/usr/work$xattr"
+  # Relative paths, because mount options cannot contain commas or colons.
+  cd "$node"
+  mount -t overlay overlay "$host/usr" -o "lowerdir=/usr,upperdir=usr/upper,workdir=usr/work$xattr"
 }
 
 # The harmless devices only. Writing to the kernel's log is nothing.

@@ -1,0 +1,34 @@
+package io.nodewright.sandbox.process;
+
+import java.util.concurrent.CompletableFuture;
+
+/// Holds back the JVM's exit on SIGINT or SIGTERM until it is closed, so that cleanup can finish.
+public final class ShutdownSignal implements AutoCloseable {
+  private final CompletableFuture<Boolean> received = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+
+  /// Starts listening for the signal.
+  public ShutdownSignal() {
+    Runtime.getRuntime().addShutdownHook(new Thread(this::holdExit, "sandbox-shutdown"));
+  }
+
+  /// Whether the signal has arrived.
+  public boolean received() {
+    return received.isDone();
+  }
+
+  /// Blocks until the signal arrives.
+  public void await() {
+    received.join();
+  }
+
+  @Override
+  public void close() {
+    closed.complete(true);
+  }
+
+  private void holdExit() {
+    received.complete(true);
+    closed.join();
+  }
+}
