@@ -15,8 +15,7 @@ import picocli.CommandLine.Option;
 /// an ahead-of-time cache, and so from a Java of nothing but `java.base`.
 @Command(
     name = "agent",
-    description =
-        "The agent's start until a step's first output: processor time, wall time, memory.",
+    description = "Measure the agent's CPU time, wall time and memory up to a step's first output.",
     mixinStandardHelpOptions = true)
 final class AgentBench implements Callable<Integer> {
 
@@ -25,7 +24,7 @@ final class AgentBench implements Callable<Integer> {
   @Option(
       names = "--runs",
       defaultValue = "20",
-      description = "Starts measured of each kind (default: ${DEFAULT-VALUE}).")
+      description = "Runs per configuration (default: ${DEFAULT-VALUE}).")
   private int runs;
 
   @Override
@@ -36,8 +35,7 @@ final class AgentBench implements Callable<Integer> {
       Path java = Path.of(System.getProperty("java.home"));
       Path small = folder.resolve("small-java");
       execute(List.of(java + "/bin/jlink", "--add-modules", "java.base", "--output", "" + small));
-      System.out.printf(
-          "%-32s %22s %16s %10s%n", "", "CPU mean (least)", "wall median", "resident");
+      System.out.printf("%-32s %22s %16s %10s%n", "", "CPU mean (min)", "wall median", "resident");
       measure("plain JVM", start, java, List.of());
       measure("ahead-of-time cache", start, java, cache(start, java, folder.resolve("whole.aot")));
       measure(
@@ -52,7 +50,7 @@ final class AgentBench implements Callable<Integer> {
       throws IOException, InterruptedException {
     start.once(java, List.of("-XX:AOTCacheOutput=" + file));
     if (!Files.exists(file)) {
-      throw new IOException("no ahead-of-time cache was made");
+      throw new IOException("failed to create the AOT cache");
     }
     return List.of("-XX:AOTCache=" + file);
   }

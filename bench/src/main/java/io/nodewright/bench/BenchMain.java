@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /// `nodewright bench`: the measurements by name.
 @Command(
     name = "bench",
-    description = "Measure. Each name is one measurement.",
+    description = "Run a benchmark.",
     mixinStandardHelpOptions = true,
     subcommands = {RolloutBench.class, AgentBench.class, PlanningBench.class, CliBench.class},
     synopsisSubcommandLabel = "NAME")

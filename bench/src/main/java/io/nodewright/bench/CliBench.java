@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /// works on the nodes: they are objects of an API server, with a record of two packages each.
 @Command(
     name = "cli",
-    description = "The plugin from its archive: starts, and tables of many nodes.",
+    description = "Measure the packaged plugin's startup and node listing.",
     mixinStandardHelpOptions = true)
 final class CliBench implements Callable<Integer> {
 
@@ -71,11 +71,11 @@ final class CliBench implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     Path executable = Path.of(System.getProperty("project.root", ".")).resolve(program);
     if (!Files.isExecutable(executable)) {
-      System.err.println(executable + " is not there; make it with: ./nodewright dist");
+      System.err.println(executable + " not found; build it with: ./nodewright dist");
       return 1;
     }
     Path folder = Files.createTempDirectory("nodewright-bench");
-    System.out.printf("%-40s %12s %14s %10s%n", "", "best wall", "CPU of it", "resident");
+    System.out.printf("%-40s %12s %14s %10s%n", "", "best wall", "CPU", "resident");
     CliRun alone = new CliRun(executable, folder.resolve("no-kubeconfig"));
     measure(alone, "version", "--client-only");
     measure(alone, "--help");

@@ -46,7 +46,7 @@ record CliRun(Path program, Path kubeconfig) {
     long wall = Duration.ofNanos(System.nanoTime() - began).toMillis();
     watching.join();
     if (code != 0) {
-      throw new IOException(command + " ended with " + code);
+      throw new IOException(command + " exited with " + code);
     }
     return new Cost(wall, cpu.get(), resident.get());
   }

@@ -22,15 +22,15 @@ import picocli.CommandLine.Option;
 @Command(
     name = "planning",
     description =
-        "Decide about 10 NodeWrights on many nodes: with the views of the pass before, and with new"
-            + " ones in another state. The last line has the median of each in milliseconds.",
+        "Measure planning for 10 NodeWrights, with unchanged and with changed nodes. The"
+            + " last line gives both medians in milliseconds.",
     mixinStandardHelpOptions = true)
 final class PlanningBench implements Callable<Integer> {
 
-  @Option(names = "--nodes", defaultValue = "10000", description = "nodes of the fleet")
+  @Option(names = "--nodes", defaultValue = "10000", description = "Number of nodes.")
   private int nodes;
 
-  @Option(names = "--quick", description = "few rounds: a first impression")
+  @Option(names = "--quick", description = "Run fewer iterations for a rough result.")
   private boolean quick;
 
   @Override
@@ -56,7 +56,8 @@ final class PlanningBench implements Callable<Integer> {
     Took all = Objects.requireNonNull(took.get(Change.ALL));
     System.out.printf(
         Locale.ROOT,
-        "%d nodes, %d NodeWrights, %d rounds after %d to warm up; of one core: none changed %.1f ms, one %.1f ms, all %.1f ms; by the clock: one %.1f ms%n",
+        "%d nodes, %d NodeWrights, %d rounds after %d to warm up; CPU time: none changed"
+            + " %.1f ms, one %.1f ms, all %.1f ms; wall time: one %.1f ms%n",
         nodes,
         PlanningFleet.NODE_WRIGHTS,
         rounds,

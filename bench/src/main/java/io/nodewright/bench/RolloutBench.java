@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 /// operator as a process of its own.
 @Command(
     name = "rollout",
-    description = "A rollout of one package on hollow nodes: times, gaps, requests, memory.",
+    description = "Measure time, API requests and memory for a rollout on hollow nodes.",
     mixinStandardHelpOptions = true)
 final class RolloutBench implements Callable<Integer> {
 
@@ -44,7 +44,7 @@ final class RolloutBench implements Callable<Integer> {
   @Option(
       names = "--nodewrights",
       defaultValue = "1",
-      description = "NodeWrights, one after the other on each node (default: ${DEFAULT-VALUE}).")
+      description = "NodeWrights to run in sequence (default: ${DEFAULT-VALUE}).")
   private int nodeWrights;
 
   @Override

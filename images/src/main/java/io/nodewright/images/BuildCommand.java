@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /// `images build`.
 @Command(
     name = "build",
-    description = "Build the images; what runs when no command is named.",
+    description = "Build the images (the default command).",
     mixinStandardHelpOptions = true)
 final class BuildCommand implements Callable<Integer> {
   private static final double MEBIBYTE = 1 << 20;
@@ -24,13 +24,13 @@ final class BuildCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Where images are written; target/images of the project by default.")
+      description = "Output directory (default: target/images).")
   private String out = "";
 
   @Option(
       names = "--only",
       paramLabel = "NAME",
-      description = "operator or agent; both by default.")
+      description = "Build only the operator or the agent.")
   private List<String> only = List.of();
 
   @Option(
@@ -38,8 +38,8 @@ final class BuildCommand implements Callable<Integer> {
       paramLabel = "PLATFORM",
       split = ",",
       description = {
-        "What computers the images are for: linux/amd64, linux/arm64, several, or all. That of this",
-        "computer by default."
+        "Comma-separated platforms: linux/amd64, linux/arm64, or all",
+        "(default: this machine's)."
       })
   private List<String> platforms = List.of();
 
@@ -47,8 +47,8 @@ final class BuildCommand implements Callable<Integer> {
       names = "--debian-mirror",
       paramLabel = "URL",
       description = {
-        "Where images for other computers than this have their Debian from, as in",
-        "http://mirror.example/debian; by default from where this computer's apt has its own."
+        "Debian mirror for cross-builds, such as",
+        "http://mirror.example/debian (default: from this machine's apt sources)."
       })
   private String mirror = "";
 
@@ -56,19 +56,18 @@ final class BuildCommand implements Callable<Integer> {
       names = "--prefix",
       paramLabel = "PATH",
       defaultValue = "nodewright",
-      description = "What comes before an image's name (default: ${DEFAULT-VALUE}).")
+      description = "Prefix of the image names (default: ${DEFAULT-VALUE}).")
   private String prefix = "nodewright";
 
   @Option(
       names = "--tag",
       paramLabel = "TAG",
-      description = "The images' tag; the project's version by default.")
+      description = "Image tag (default: the project version).")
   private String tag = "";
 
   @Option(
       names = "--no-start-cache",
-      description =
-          "Leave out the layer that makes starts fast; all that is left can be built again byte for byte.")
+      description = "Omit the AOT cache. The image starts more slowly but is fully reproducible.")
   private boolean noStartCache;
 
   @Spec private CommandSpec spec;
@@ -82,7 +81,7 @@ final class BuildCommand implements Callable<Integer> {
             .filter(program -> only.isEmpty() || only.contains(program.name()))
             .toList();
     if (programs.isEmpty()) {
-      spec.commandLine().getErr().println("--only: neither operator nor agent: " + only);
+      spec.commandLine().getErr().println("--only: expected operator or agent, got " + only);
       return 2;
     }
     for (Program program : programs) {
@@ -147,7 +146,7 @@ final class BuildCommand implements Callable<Integer> {
           layer.title(), layer.contentSize() / MEBIBYTE, layer.size() / MEBIBYTE, layer.digest());
     }
     if (!noStartCache && !platform.isHere()) {
-      to.printf("  %-16s none: only a %s computer can make it%n", "start cache", platform);
+      to.printf("  %-16s skipped: requires a %s build machine%n", "AOT cache", platform);
     }
     to.printf("  %-16s %s%n", "image", image.layout().manifest().digest());
     to.printf("  %-16s %s%n", "without cache", image.plainDigest());

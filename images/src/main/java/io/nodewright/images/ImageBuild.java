@@ -104,7 +104,7 @@ record ImageBuild(Program program, Foundation foundation, BuildSettings settings
   private Path ownJar(Path target) throws IOException {
     Path jar = target.resolve("nodewright-%s-%s.jar".formatted(program.name(), settings.version()));
     if (!Files.isRegularFile(jar)) {
-      throw new IOException(jar + ": not there; build it first, with ./nodewright build");
+      throw new IOException(jar + ": not found; build it first, with ./nodewright build");
     }
     return jar;
   }

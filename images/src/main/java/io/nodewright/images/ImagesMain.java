@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /// `nodewright images`: images without a container engine.
 @Command(
     name = "images",
-    description = "Build the images of operator and agent, or push them.",
+    description = "Build or push the operator and agent images.",
     mixinStandardHelpOptions = true)
 public final class ImagesMain {
   private ImagesMain() {}

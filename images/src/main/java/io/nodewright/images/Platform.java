@@ -44,8 +44,7 @@ record Platform(String architecture) {
     }
     String known = ALL.stream().map(Platform::toString).collect(Collectors.joining(", "));
     throw new IllegalArgumentException(
-        "--platform: no images can be built for \"%s\"; use one of %s, or all"
-            .formatted(word, known));
+        "--platform: unsupported platform \"%s\"; use one of %s, or all".formatted(word, known));
   }
 
   /// Whether programs for it run on this computer.

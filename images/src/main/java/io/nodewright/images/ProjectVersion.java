@@ -18,7 +18,7 @@ final class ProjectVersion {
     Path file = folder.resolve("pom.xml");
     Matcher matcher = VERSION.matcher(Files.readString(file));
     if (!matcher.find()) {
-      throw new IOException(file + ": names no version");
+      throw new IOException(file + ": no version found");
     }
     return matcher.group(1).strip();
   }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     name = "push",
     description = {
       "Push built images to a registry, with the credentials of ~/.docker/config.json.",
-      "The lists of components go along, each with its image."
+      "Each image's SBOM is attached to it."
     },
     mixinStandardHelpOptions = true)
 final class PushCommand implements Callable<Integer> {
@@ -37,21 +37,19 @@ final class PushCommand implements Callable<Integer> {
       names = "--from",
       paramLabel = "DIR",
       description = {
-        "Where built images are; target/images of the project by default. Given several times, for",
-        "images that were built on computers of several kinds. Those for several platforms are pushed",
-        "under one name."
+        "Directory of built images (default: target/images). Repeat it to combine",
+        "builds for different architectures, which are then pushed",
+        "as one multi-architecture image."
       })
   private List<Path> from = List.of();
 
   @Option(
       names = "--tag",
       paramLabel = "TAG",
-      description = "Another tag than the one that they were built with.")
+      description = "Tag to push (default: the tag used for the build).")
   private String tag = "";
 
-  @Option(
-      names = "--plain-http",
-      description = "Speak without TLS; for localhost that is so anyway.")
+  @Option(names = "--plain-http", description = "Use HTTP instead of HTTPS. Implied for localhost.")
   private boolean plain;
 
   @Spec private CommandSpec spec;
@@ -75,7 +73,7 @@ final class PushCommand implements Callable<Integer> {
       }
     }
     if (pushed == 0) {
-      throw new IOException(folders + ": no images there; build them first: nodewright images");
+      throw new IOException(folders + ": no images found; build them first: nodewright images");
     }
     return 0;
   }
@@ -86,7 +84,7 @@ final class PushCommand implements Callable<Integer> {
       Path other = seen.put(image.architecture(), image.folder());
       if (other != null) {
         throw new IOException(
-            "%s and %s: both are for linux/%s, of which a name has one; leave out one of the two"
+            "%s and %s: both are for linux/%s; pass only one image per architecture"
                 .formatted(other, image.folder(), image.architecture()));
       }
     }

@@ -32,7 +32,7 @@ record StartCacheLayer(Path keep, ProgramFiles files, Path work) {
     Files.copy(kept, files.cache(), StandardCopyOption.REPLACE_EXISTING);
     FixedTime.stamp(files.root().resolve(ProgramFiles.CACHE));
     return Packing.pack(
-        "start cache",
+        "AOT cache",
         files.root(),
         path -> path.startsWith(ProgramFiles.CACHE),
         work.resolve("cache.tar.gz"));

@@ -39,7 +39,7 @@ class PlatformTest {
         assertThrows(
             IllegalArgumentException.class, () -> Platform.parse(List.of("windows/amd64")));
     assertEquals(
-        "--platform: no images can be built for \"windows/amd64\"; use one of linux/amd64,"
+        "--platform: unsupported platform \"windows/amd64\"; use one of linux/amd64,"
             + " linux/arm64, or all",
         refused.getMessage());
   }

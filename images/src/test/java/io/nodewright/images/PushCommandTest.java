@@ -47,7 +47,7 @@ class PushCommandTest {
                 "--from=" + folder.resolve("two"));
     assertEquals(1, status);
     assertEquals(
-        "images push: %s and %s: both are for linux/arm64, of which a name has one; leave out one of the two%n"
+        "images push: %s and %s: both are for linux/arm64; pass only one image per architecture%n"
             .formatted(one.folder(), two.folder()),
         said.toString());
   }

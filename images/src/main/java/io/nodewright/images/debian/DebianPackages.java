@@ -47,7 +47,7 @@ public record DebianPackages(Apt apt, Path cache) {
         choose(List.of(name)).stream()
             .filter(each -> each.name().equals(name))
             .findFirst()
-            .orElseThrow(() -> new IOException(name + ": apt does not tell its version"));
+            .orElseThrow(() -> new IOException(name + ": apt reported no version"));
     if (!Files.isRegularFile(one.file())) {
       apt.runIn(cache, List.of("download", "-o", "APT::Sandbox::User=", name));
     }
@@ -67,7 +67,7 @@ public record DebianPackages(Apt apt, Path cache) {
 
   private static DebianPackage present(DebianPackage one) throws IOException {
     if (!Files.isRegularFile(one.file())) {
-      throw new IOException(one.file() + ": apt chose it and did not download it");
+      throw new IOException(one.file() + ": apt selected it but did not download it");
     }
     return one;
   }

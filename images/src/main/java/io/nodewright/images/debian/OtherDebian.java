@@ -25,7 +25,7 @@ public record OtherDebian(String architecture, String mirror, Path folder) {
   ///   it, or does not reach it; the text says what to do
   public Apt apt() throws IOException {
     if (!Files.isRegularFile(Path.of(KEYS))) {
-      throw new IOException(KEYS + ": not there; install the package debian-archive-keyring");
+      throw new IOException(KEYS + ": not found; install the package debian-archive-keyring");
     }
     Files.createDirectories(folder.resolve("lists/partial"));
     Files.write(folder.resolve("sources.list"), mirror.isEmpty() ? sourcesOfHere() : sources());
@@ -52,8 +52,8 @@ public record OtherDebian(String architecture, String mirror, Path folder) {
     }
     if (found.isEmpty()) {
       throw new IOException(
-          "apt of this computer has no sources of Debian, which images for other platforms stand on;"
-              + " name a mirror: --debian-mirror URL");
+          "cross-builds need Debian packages, but apt has no Debian source; pass"
+              + " --debian-mirror URL");
     }
     return found;
   }

@@ -28,7 +28,7 @@ public record ChildProcess(List<String> command) {
       int status = process.waitFor();
       if (status != 0) {
         throw new IOException(
-            "%s: ended with status %d: %s"
+            "%s: exited with status %d: %s"
                 .formatted(
                     String.join(" ", command),
                     status,

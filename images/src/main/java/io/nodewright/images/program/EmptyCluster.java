@@ -86,7 +86,7 @@ final class EmptyCluster implements AutoCloseable {
           kubeconfig,
           kubeconfig(server.getAddress().getPort(), store.getCertificate("server").getEncoded()));
     } catch (GeneralSecurityException e) {
-      throw new IOException("no key for the training run", e);
+      throw new IOException("cannot generate a key for AOT training", e);
     }
     ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     server.setExecutor(threads);

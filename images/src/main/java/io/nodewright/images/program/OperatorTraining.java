@@ -40,7 +40,7 @@ final class OperatorTraining implements Program.Training {
       TrainingRun.awaitEnd(process);
       if (!ready) {
         throw new IOException(
-            "the operator did not become ready for its training: " + TrainingRun.lastWords(log));
+            "the operator did not become ready during AOT training: " + TrainingRun.lastWords(log));
       }
     } finally {
       Folders.remove(folder);

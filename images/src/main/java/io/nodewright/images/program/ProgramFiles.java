@@ -116,7 +116,8 @@ public record ProgramFiles(Program program, Path root) {
     program.training().run(java);
     if (!Files.isRegularFile(target)) {
       throw new IOException(
-          program.name() + ": the training run left no start cache; --no-start-cache does without");
+          program.name()
+              + ": training produced no AOT cache; use --no-start-cache to build without one");
     }
   }
 

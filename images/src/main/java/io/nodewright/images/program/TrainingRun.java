@@ -37,7 +37,7 @@ final class TrainingRun {
     try {
       if (!process.waitFor(WITHIN_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new IOException("the training run did not end within " + WITHIN_SECONDS + " s");
+        throw new IOException("AOT training did not finish within " + WITHIN_SECONDS + " s");
       }
     } catch (InterruptedException e) {
       process.destroyForcibly();

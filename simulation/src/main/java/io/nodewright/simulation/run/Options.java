@@ -40,8 +40,7 @@ record Options(
         continue;
       }
       if (i + 1 == arguments.size()) {
-        throw new IllegalArgumentException(
-            name + ": a value is missing, or there is no such option");
+        throw new IllegalArgumentException(name + ": unknown option or missing value; see --help");
       }
       options = options.with(name, arguments.get(++i));
     }
@@ -76,7 +75,8 @@ record Options(
               report,
               most,
               Protection.of(value)
-                  .orElseThrow(() -> new IllegalArgumentException("--mutant: no " + value)),
+                  .orElseThrow(
+                      () -> new IllegalArgumentException("--mutant: unknown name " + value)),
               mix);
       case "--only" -> new Options(seeds, from, one, without, report, most, mutant, Mix.of(value));
       default -> throw new IllegalArgumentException(name + ": no such option");
@@ -87,7 +87,7 @@ record Options(
     try {
       return Long.parseLong(value);
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(name + ": \"" + value + "\" is no number", e);
+      throw new IllegalArgumentException(name + ": \"" + value + "\" is not a number", e);
     }
   }
 

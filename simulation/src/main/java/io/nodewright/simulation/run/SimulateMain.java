@@ -27,15 +27,15 @@ public final class SimulateMain {
                                    [--most V]
              ./nodewright simulate --seed S [--without ID,ID...] [--only KIND] [--mutant NAME]
 
-        --seeds N     so many seeds (2000)
-        --from S      beginning with that one (0)
-        --report      how often each fault fired and each invariant judged; always from 5000 seeds on.
-                      From 50000 seeds on one that never did is a failure
-        --most V      stop after so many failing seeds (5)
-        --seed S      one seed, as a timeline
-        --without ..  without those of its disturbances
-        --only KIND   scenarios of one kind: interrupts, rollouts (policies, orders, gates), or both
-        --mutant NAME leave one protection of the operator out; it must be found. Names:
+        --seeds N     number of seeds (default: 2000)
+        --from S      first seed (default: 0)
+        --report      count how often each fault and invariant was exercised (implied by 5000 seeds).
+                      With 50000 seeds or more, a count of zero fails the run
+        --most V      stop after V failing seeds (default: 5)
+        --seed S      print the timeline of one seed
+        --without ..  omit these disturbances from that seed
+        --only KIND   scenario kind: interrupts, rollouts (policies, ordering, taints), or both
+        --mutant NAME disable one safeguard, which should cause a violation. One of:
       """;
 
   private final PrintStream out;
@@ -118,7 +118,7 @@ public final class SimulateMain {
     boolean meetsAll =
         tally.seeds() >= ALL_MET && options.mutant() == null && options.mix().hasEverything();
     List<String> zeros = meetsAll ? report.zeros() : List.of();
-    zeros.forEach(zero -> out.println("a gap of the simulator: " + zero));
+    zeros.forEach(zero -> out.println("coverage gap: " + zero));
     out.println(
         String.format(
             Locale.ROOT,
@@ -154,7 +154,7 @@ public final class SimulateMain {
             + (options.mutant() == null ? "" : " --mutant " + options.mutant().word());
     // In one piece, for others print too.
     out.print(
-        "seed %d needs of its disturbances:%n%s  replay: ./nodewright simulate --seed %d%s%s%n"
+        "seed %d fails with these disturbances:%n%s  replay: ./nodewright simulate --seed %d%s%s%n"
             .formatted(result.seed(), needed, result.seed(), without, same));
   }
 }
