@@ -6,7 +6,7 @@ provision() {
   local status=0
   "$ROOT/tools/conda-install" "$1" || status=$?
   ((status == 3)) || return "$status"
-  note "$1 is missing or has the wrong version. Run this command, then try again in a new shell:"
+  note "${1/openjdk/JDK 25} is missing or too old. Run this command, then try again in a new shell:"
   if [ "$(uname -sm)" = 'Linux x86_64' ]; then
     echo '  bash <(curl -fsSL https://micro.mamba.pm/install.sh)' >&2
     echo 'It installs micromamba, with which ./nodewright installs its tools without root.' >&2
@@ -38,6 +38,17 @@ find_jdk() {
   done
   JAVA_HOME=$(provision openjdk)/lib/jvm
   export JAVA_HOME
+  trust_system_cas
+}
+
+# conda's JDK has a CA list of its own, which lacks the CA of a company's proxy or mirror.
+trust_system_cas() {
+  local bundle store=$JAVA_HOME/lib/security/jssecacerts
+  for bundle in "${SSL_CERT_FILE:-}" /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt; do
+    [ -s "$bundle" ] || continue
+    [ "$store" -nt "$bundle" ] || "$JAVA_HOME/bin/java" "$ROOT/tools/TrustStore.java" "$bundle" "$store"
+    return
+  done
 }
 
 # Prints the path of Maven 3.8 or later.
