@@ -1,6 +1,7 @@
 package io.nodewright.sandbox.chart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
@@ -120,6 +121,43 @@ class ChartOnServerTest {
             "deploymentpolicies.nodewright.nvidia.com",
             "--as=system:serviceaccount:nodewright:nodewright-skyhook-cleanup");
     assertEquals("yes", result.out().strip(), result.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "prod-us-east-1-gpu",
+    "1.gpu",
+    "a-release-name-at-the-limit-of-fifty-three-characters"
+  })
+  void anyReleaseNameYieldsValidObjects(String release) throws IOException {
+    Helm.Result rendered = helm.template(release, "nodewright", List.of());
+    assertEquals(0, rendered.status(), rendered.err());
+    Path file = Files.writeString(folder.resolve("named.yaml"), rendered.out());
+
+    Helm.Result result =
+        kubectl("apply", "--server-side", "--dry-run=server", "-f", file.toString());
+
+    assertEquals(0, result.status(), result.err());
+  }
+
+  @Test
+  void cleanupFailsWhenItCannotList() throws Exception {
+    String script =
+        Files.readString(Helm.CHART.resolve("files/cleanup.sh"))
+            .replace("@SECONDS@", "1")
+            .replace("/tmp/", folder.path() + "/");
+    ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-c", script).redirectErrorStream(true);
+    Path withoutPermission =
+        AccountKubeconfig.write(sandbox, "nodewright", "nodewright-webhook-cleanup");
+    shell.environment().put("KUBECONFIG", withoutPermission.toString());
+    shell.environment().put("HOME", folder.path().toString());
+    shell.environment().put("PATH", kubectl.getParent() + ":/usr/bin:/bin");
+
+    Process hook = shell.start();
+    String output = new String(hook.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertEquals(1, hook.waitFor(), output);
+    assertTrue(output.contains("Forbidden") && output.contains("Timed out"), output);
   }
 
   private Helm.Result apply(boolean dry, String... arguments) throws IOException {

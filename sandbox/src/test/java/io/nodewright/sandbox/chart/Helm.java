@@ -24,9 +24,13 @@ final class Helm {
 
   /// @param home a folder of its own for what it keeps
   Helm(Path home) throws IOException {
+    this(home, KubeProgram.HELM);
+  }
+
+  Helm(Path home, KubeProgram version) throws IOException {
     this.home = Files.createDirectories(home);
     this.program =
-        KubeBinaries.of(System.getenv()).provide(List.of(KubeProgram.HELM)).resolve("helm");
+        KubeBinaries.of(System.getenv()).provide(List.of(version)).resolve(version.name());
   }
 
   /// What a run wrote, and how it ended.

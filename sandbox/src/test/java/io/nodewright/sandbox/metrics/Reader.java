@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.sandbox.Sandbox;
 
 /// The account of a monitoring system.
-final class Reader {
+public final class Reader {
 
   /// What the chart's reader role allows, for that account.
   static final String ROLE =
@@ -26,7 +26,7 @@ final class Reader {
   private Reader() {}
 
   /// Makes the account, which may do nothing without the role, and gives its token.
-  static String token(Sandbox sandbox) {
+  public static String token(Sandbox sandbox) {
     sandbox.createNamespace("monitoring");
     KubernetesClient client = sandbox.client();
     client

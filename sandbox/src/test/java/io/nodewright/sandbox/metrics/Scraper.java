@@ -10,19 +10,20 @@ import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Reads metrics as a monitoring system does: with a token, and without verifying the certificate.
-final class Scraper implements AutoCloseable {
+public final class Scraper implements AutoCloseable {
 
   private final HttpClient client;
   private final String address;
 
   /// @param address host and port
-  Scraper(String address) throws GeneralSecurityException {
+  public Scraper(String address) throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(null, new TrustManager[] {new TrustsAnyone()}, new SecureRandom());
     client = HttpClient.newBuilder().sslContext(context).build();
@@ -30,7 +31,7 @@ final class Scraper implements AutoCloseable {
   }
 
   /// What was answered; status 0 while nobody listens.
-  record Answer(int status, String body) {
+  public record Answer(int status, String body) {
 
     boolean tells(String series) {
       return status == 200 && body.lines().anyMatch(line -> line.startsWith(series));
@@ -38,9 +39,10 @@ final class Scraper implements AutoCloseable {
   }
 
   /// Reads with a token, or with none where it is empty.
-  Answer scrape(String token) {
+  public Answer scrape(String token) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create("https://" + address + "/metrics"));
+        HttpRequest.newBuilder(URI.create("https://" + address + "/metrics"))
+            .timeout(Duration.ofMinutes(1));
     if (!token.isEmpty()) {
       request.header("Authorization", "Bearer " + token);
     }
