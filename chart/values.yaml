@@ -206,5 +206,7 @@ selectorMigration:
   jobTimeoutSeconds: 120
 
 legacy:
-  # Support the legacy skyhook.nvidia.com API group and its runtime-required taint.
+  # Serve the deprecated skyhook.nvidia.com API, migrate its objects and node state, and recognize its runtime-required taint.
   enabled: true
+  # Fail an upgrade with legacy.enabled=false while Skyhooks or their DeploymentPolicies exist.
+  blockUpgradeIfPresent: true

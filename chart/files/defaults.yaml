@@ -123,3 +123,4 @@ selectorMigration:
 
 legacy:
   enabled: true
+  blockUpgradeIfPresent: true

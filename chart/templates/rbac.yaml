@@ -42,6 +42,21 @@ rules:
   - apiGroups: [nodewright.nvidia.com]
     resources: [deploymentpolicies]
     verbs: [get, list, watch]
+  {{- if $v.legacy.enabled }}
+  # Migration: read legacy objects, remove the Skyhook operator's finalizer, create the mirrors.
+  - apiGroups: [skyhook.nvidia.com]
+    resources: [skyhooks]
+    verbs: [get, list, watch, patch]
+  - apiGroups: [skyhook.nvidia.com]
+    resources: [deploymentpolicies]
+    verbs: [get, list, watch]
+  - apiGroups: [nodewright.nvidia.com]
+    resources: [nodewrights]
+    verbs: [create]
+  - apiGroups: [nodewright.nvidia.com]
+    resources: [deploymentpolicies]
+    verbs: [create, patch]
+  {{- end }}
   {{- if $v.webhook.enable }}
   # Check and inject the CA bundle.
   - apiGroups: [admissionregistration.k8s.io]

@@ -2,8 +2,11 @@
 {{- if $v.webhook.enable }}
 {{- $fullname := include "nodewright.fullname" . -}}
 {{- $service := include "nodewright.webhookService" . -}}
-{{- /* Entries of the legacy group join these lists together with its mirror. */ -}}
 {{- $resources := list (dict "name" "nodewright" "plural" "nodewrights") (dict "name" "deploymentpolicy" "plural" "deploymentpolicies") -}}
+{{- if $v.legacy.enabled }}
+{{- $resources = append $resources (dict "group" "skyhook" "name" "skyhook" "plural" "skyhooks") }}
+{{- $resources = append $resources (dict "group" "skyhook" "name" "deploymentpolicy" "plural" "deploymentpolicies" "webhook" "legacy-deploymentpolicy") }}
+{{- end }}
 {{- range $kind := list "Mutating" "Validating" }}
 {{- $verb := ternary "mutate" "validate" (eq $kind "Mutating") }}
 ---
@@ -21,16 +24,17 @@ metadata:
 webhooks:
   {{- range $resource := $resources }}
   # Writes to these resources fail until the CA bundle has been injected.
-  - name: {{ $verb }}-{{ $resource.name }}.nvidia.com
+  {{- $group := default "nodewright" $resource.group }}
+  - name: {{ $verb }}-{{ default $resource.name $resource.webhook }}.nvidia.com
     admissionReviewVersions: [v1]
     clientConfig:
       service:
         name: {{ $service | quote }}
         namespace: {{ $.Release.Namespace | quote }}
-        path: /{{ $verb }}-nodewright-nvidia-com-v1alpha1-{{ $resource.name }}
+        path: /{{ $verb }}-{{ $group }}-nvidia-com-v1alpha1-{{ $resource.name }}
         port: {{ (first $v.webhookService.ports).port }}
     rules:
-      - apiGroups: [nodewright.nvidia.com]
+      - apiGroups: [{{ $group }}.nvidia.com]
         apiVersions: [v1alpha1]
         operations: [CREATE, UPDATE{{ if and (eq $kind "Validating") (eq $resource.name "deploymentpolicy") }}, DELETE{{ end }}]
         resources: [{{ $resource.plural }}]

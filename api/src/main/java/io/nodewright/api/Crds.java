@@ -15,11 +15,17 @@ public final class Crds {
 
   /// The files, as YAML.
   public static List<String> yaml() {
-    return NAMES.stream().map(Crds::read).toList();
+    return NAMES.stream().map(plural -> read(plural, Keys.GROUP)).toList();
   }
 
-  private static String read(String plural) {
-    String file = "/crds/" + plural + "." + Keys.GROUP + ".yaml";
+  /// The CRDs of the deprecated Skyhook API group, as YAML.
+  public static List<String> legacyYaml() {
+    return List.of(
+        read("deploymentpolicies", Keys.LEGACY_GROUP), read("skyhooks", Keys.LEGACY_GROUP));
+  }
+
+  private static String read(String plural, String group) {
+    String file = "/crds/" + plural + "." + group + ".yaml";
     try (InputStream crd = Crds.class.getResourceAsStream(file)) {
       if (crd == null) {
         throw new IllegalStateException(file + " is not on the class path");

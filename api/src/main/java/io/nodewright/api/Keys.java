@@ -42,6 +42,9 @@ public final class Keys {
   /// Annotation: when adoption was done.
   public static final String LEGACY_MIGRATED_AT = PREFIX + "legacy-migrated-at";
 
+  /// Annotation: when the adopted legacy state was removed.
+  public static final String LEGACY_PRUNED_AT = PREFIX + "legacy-pruned-at";
+
   /// Finalizer of a NodeWright (01 §1).
   public static final String FINALIZER = PREFIX + "nodewright";
 

@@ -31,6 +31,7 @@ class KeysTest {
       nodewright.nvidia.com/interrupt
       nodewright.nvidia.com/last-logs
       nodewright.nvidia.com/legacy-migrated-at
+      nodewright.nvidia.com/legacy-pruned-at
       nodewright.nvidia.com/mirrored-from
       nodewright.nvidia.com/mirrored-generation
       nodewright.nvidia.com/name

@@ -191,6 +191,7 @@ class WordsTest {
             "explain",
             "events",
             "wait",
+            "migrate",
             "completion")) {
       String[] words = (command + " --help").strip().split(" ", -1);
       help.add(Transcript.of(NOWHERE, words), words);

@@ -37,6 +37,7 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
   /// those that are selected again are not the first.
   boolean firstNodes() {
     return before.present()
+        && !before.packageList().isEmpty() // a migration hold stores only conditions
         && before.nodeStatus().isEmpty()
         && before.nodeOrderOffset() == 0
         && !after.nodeStatus().isEmpty();

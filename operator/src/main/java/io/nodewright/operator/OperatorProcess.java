@@ -16,6 +16,8 @@ import io.nodewright.operator.leadership.FencedClient;
 import io.nodewright.operator.leadership.Leadership;
 import io.nodewright.operator.leadership.Leading;
 import io.nodewright.operator.leadership.WriteFence;
+import io.nodewright.operator.legacy.Migration;
+import io.nodewright.operator.legacy.MigrationContext;
 import io.nodewright.operator.metrics.MetricsServer;
 import io.nodewright.operator.metrics.OperatorMetrics;
 import io.nodewright.operator.metrics.RequestCounter;
@@ -79,6 +81,7 @@ final class OperatorProcess {
   private final WatchedPods pods;
   private final EventWriter events;
   private final ActionRunner runner;
+  private final Migration migration;
   private final PassLoop passes;
   private final Leading leading;
   private volatile @Nullable Webhooks webhooks;
@@ -117,6 +120,10 @@ final class OperatorProcess {
     runner =
         new ActionRunner(
             new ActionPerformer(writes, caches, pods, refusals, settings, statuses, events), wakes);
+    migration =
+        new Migration(
+            new MigrationContext(
+                client, writes, caches, settings, instance, this::mayDecide, wakes::wakeAll));
     passes =
         new PassLoop(
             client,
@@ -130,6 +137,7 @@ final class OperatorProcess {
             metrics,
             wakes,
             watchdog,
+            migration,
             this::mayDecide);
     metrics.watchQueue("passes", wakes::waiting);
     metrics.watchQueue("writes", runner::running);
@@ -147,6 +155,7 @@ final class OperatorProcess {
     CompletableFuture<Void> listed = informers.start();
     serveMetrics(); // meanwhile; a port that is taken ends the process before it leads
     leading.start();
+    migration.start();
     passes.start();
     listed.join();
     started.set(true);
@@ -169,6 +178,7 @@ final class OperatorProcess {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    migration.close();
     leading.close();
     pods.close();
     events.close();

@@ -33,7 +33,7 @@ class BordersTest {
   static final ArchRule THE_FRAMEWORK_IS_THE_EDGE_OF_PASSES =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.nodewright.operator.pass")
+          .resideOutsideOfPackages("io.nodewright.operator.pass", "io.nodewright.operator.legacy")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.javaoperatorsdk..");

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +37,10 @@ class CrdFilesTest {
 
   @Test
   void theyAreOnTheClassPath() {
-    assertEquals(List.copyOf(CrdGenerator.files().values()), Crds.yaml());
+    assertEquals(
+        Set.copyOf(CrdGenerator.files().values()),
+        Stream.of(Crds.yaml(), Crds.legacyYaml())
+            .flatMap(List::stream)
+            .collect(Collectors.toSet()));
   }
 }

@@ -2,6 +2,8 @@ package io.nodewright.api.crd;
 
 import io.fabric8.crdv2.generator.CRDGenerator;
 import io.fabric8.crdv2.generator.CRDGenerator.CRDOutput;
+import io.nodewright.api.Keys;
+import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import java.io.ByteArrayOutputStream;
@@ -55,6 +57,12 @@ final class CrdGenerator {
                   .forEach(rule -> SchemaOverlay.apply(schema, rule));
               files.put(name, HEADER + YAML.writeValueAsString(crd));
             });
+    for (LegacyKind kind : LegacyKind.values()) {
+      JsonNode target = YAML.readTree(files.get(kind.targetPlural() + "." + Keys.GROUP));
+      files.put(
+          kind.plural() + "." + Keys.LEGACY_GROUP,
+          HEADER + YAML.writeValueAsString(LegacyCrds.derive(kind, target)));
+    }
     return files;
   }
 

@@ -18,11 +18,7 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  kubectl nodewright node status",
       "  kubectl nodewright explain gpu2",
-      "  kubectl nodewright package rerun grub --nodewright kernel-tune --node gpu2",
-      "",
-      "Manifests of the older kinds are converted by hand: apiVersion skyhook.nvidia.com/… becomes",
-      "nodewright.nvidia.com/…, kind Skyhook becomes NodeWright, and the annotations",
-      "skyhook.nvidia.com/pause and /disable get the new prefix. Nothing else changes."
+      "  kubectl nodewright package rerun grub --nodewright kernel-tune --node gpu2"
     })
 final class RootCommand implements Callable<Integer> {
 

@@ -40,6 +40,7 @@ public final class DeeperLook {
       case RECORD_TOO_LARGE, STATE_UNREADABLE, REBOOTED ->
           node.isEmpty() ? resource : "kubectl get node " + node + " -o yaml";
       case WAITS_FOR_TAINT -> node.isEmpty() ? resource : "kubectl describe node " + node;
+      case MIGRATION_HELD -> PLUGIN + "migrate --check";
       case POLICY_MISSING -> "kubectl get deploymentpolicies";
       case SPEC_UNUSABLE, BEING_DELETED -> resource;
     };

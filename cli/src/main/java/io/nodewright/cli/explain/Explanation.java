@@ -1,5 +1,6 @@
 package io.nodewright.cli.explain;
 
+import io.nodewright.api.legacy.MigrationHold;
 import io.nodewright.cli.cluster.ApiServer;
 import io.nodewright.cli.cluster.Deployed;
 import io.nodewright.engine.Decision;
@@ -82,6 +83,10 @@ public final class Explanation {
 
   /// What is said of a NodeWright and its nodes.
   public List<Finding> of(String nodeWright, Instant now) {
+    Optional<Verdict> hold = nodeWright(nodeWright).flatMap(MigrationHold::waitReason);
+    if (hold.isPresent()) {
+      return List.of(new Finding(nodeWright, hold.get()));
+    }
     Decision first = engine.decide(seen, nodeWright, now);
     SortedSet<String> wanted = new TreeSet<>(first.podsWanted());
     Decision decision =

@@ -68,6 +68,7 @@ final class WayOut {
           NAME_TAKEN,
           REFUSED,
           SPEC_UNUSABLE,
+          MIGRATION_HELD,
           BEING_DELETED ->
           release;
     };

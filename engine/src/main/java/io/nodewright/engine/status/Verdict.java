@@ -57,6 +57,7 @@ public record Verdict(
     NAME_TAKEN,
     REFUSED,
     SPEC_UNUSABLE,
-    BEING_DELETED
+    BEING_DELETED,
+    MIGRATION_HELD
   }
 }

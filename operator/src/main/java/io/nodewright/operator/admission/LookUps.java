@@ -8,8 +8,11 @@ import io.nodewright.api.admission.PolicyPresence;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
+import io.nodewright.api.value.Absent;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// What the rules ask of the cluster: read when it is asked, since a cache may not know yet what
 /// was stored a moment ago.
@@ -49,6 +52,11 @@ final class LookUps {
         .filter(each -> names(each.getSpec(), policy))
         .map(each -> each.getMetadata().getName())
         .toList();
+  }
+
+  /// Reads an API path; a missing node if it is not found.
+  JsonNode json(String path) {
+    return JsonMapper.shared().readTree(Absent.text(client.raw(path)));
   }
 
   private static boolean names(NodeWrightSpec spec, String policy) {

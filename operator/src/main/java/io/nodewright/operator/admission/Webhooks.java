@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /// The webhooks of one replica: the server, and its certificate. Every replica serves, whoever
@@ -41,19 +42,18 @@ public final class Webhooks implements AutoCloseable {
       Function<NodeWright, RecordedPackages> recorded)
       throws IOException {
     LookUps lookUps = new LookUps(client);
-    server =
-        new AdmissionServer(
-            at,
-            served.context(),
-            Map.of(
-                PATH.formatted("mutate", "nodewright"),
-                _ -> AdmissionAnswer.adding(List.of()),
-                PATH.formatted("validate", "nodewright"),
-                new NodeWrightValidation(recorded, lookUps::policy),
-                PATH.formatted("mutate", "deploymentpolicy"),
-                request -> AdmissionAnswer.adding(PolicyDefaults.missing(request.object())),
-                PATH.formatted("validate", "deploymentpolicy"),
-                new PolicyValidation(lookUps::usersOf)));
+    Map<String, Answerer> routes = new TreeMap<>(LegacyValidation.routes(lookUps));
+    routes.putAll(
+        Map.<String, Answerer>of(
+            PATH.formatted("mutate", "nodewright"),
+            _ -> AdmissionAnswer.adding(List.of()),
+            PATH.formatted("validate", "nodewright"),
+            new NodeWrightValidation(recorded, lookUps::policy),
+            PATH.formatted("mutate", "deploymentpolicy"),
+            request -> AdmissionAnswer.adding(PolicyDefaults.missing(request.object())),
+            PATH.formatted("validate", "deploymentpolicy"),
+            new PolicyValidation(lookUps::usersOf)));
+    server = new AdmissionServer(at, served.context(), routes);
     keeper = new CertificateKeeper(client, identity, times, source, served, Clock.systemUTC());
     keeper.start();
   }

@@ -5,6 +5,7 @@ import io.javaoperatorsdk.operator.Operator;
 import io.nodewright.api.seen.WatchedPods;
 import io.nodewright.operator.act.ActionRunner;
 import io.nodewright.operator.act.Refusals;
+import io.nodewright.operator.legacy.Migration;
 import io.nodewright.operator.metrics.OperatorMetrics;
 import io.nodewright.operator.observe.Caches;
 import io.nodewright.operator.observe.Informers;
@@ -37,6 +38,7 @@ public final class PassLoop implements AutoCloseable {
       OperatorMetrics metrics,
       Wakes wakes,
       Watchdog watchdog,
+      Migration migration,
       BooleanSupplier mayDecide) {
     ExecutorService executor =
         Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("pass").factory());
@@ -63,6 +65,7 @@ public final class PassLoop implements AutoCloseable {
             metrics,
             wakes.pace(),
             watchdog,
+            migration,
             mayDecide,
             Clock.systemUTC());
     framework.register(

@@ -7,6 +7,7 @@ import io.nodewright.engine.PlanMemory;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.operator.act.ActionRunner;
 import io.nodewright.operator.act.Refusals;
+import io.nodewright.operator.legacy.Migration;
 import io.nodewright.operator.metrics.OperatorMetrics;
 import io.nodewright.operator.observe.Caches;
 import io.nodewright.operator.observe.SnapshotReader;
@@ -46,6 +47,7 @@ public final class Passes {
   private final PassPace pace;
   private final Watchdog watchdog;
   private final BooleanSupplier mayDecide;
+  private final Migration migration;
   private final Clock clock;
   private final Map<String, Integer> bugs = new HashMap<>();
 
@@ -64,6 +66,7 @@ public final class Passes {
       OperatorMetrics metrics,
       PassPace pace,
       Watchdog watchdog,
+      Migration migration,
       BooleanSupplier mayDecide,
       Clock clock) {
     this.caches = caches;
@@ -77,6 +80,7 @@ public final class Passes {
     this.pace = pace;
     this.watchdog = watchdog;
     this.mayDecide = mayDecide;
+    this.migration = migration;
     this.clock = clock;
   }
 
@@ -90,6 +94,9 @@ public final class Passes {
       watchdog.passBegins();
       if (!mayDecide.getAsBoolean() || beingWritten(nodeWright)) {
         return Optional.empty();
+      }
+      if (!migration.mayReconcile(nodeWright)) {
+        return Optional.of(Migration.RECHECK);
       }
       long begun = System.nanoTime();
       try {
@@ -115,7 +122,7 @@ public final class Passes {
     Instant now = clock.instant();
     try {
       // In this order: what a list wrote is in the caches before its node is free again.
-      SortedMap<String, String> busy = runner.busyNodes();
+      SortedMap<String, String> busy = migration.withOccupiedNodes(nodeWright, runner.busyNodes());
       FleetSnapshot seen = reader.read(busy, refusals.current(caches::mayStillBe), told);
       forgetAllBut(seen.nodeWrights().keySet());
       Decision decision = engine.decide(seen, nodeWright, now, memory);

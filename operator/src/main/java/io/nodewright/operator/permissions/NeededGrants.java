@@ -1,5 +1,6 @@
 package io.nodewright.operator.permissions;
 
+import io.nodewright.api.Keys;
 import io.nodewright.operator.certificates.CertificateSource;
 import io.nodewright.operator.leadership.Leadership;
 import io.nodewright.operator.settings.OperatorSettings;
@@ -32,6 +33,9 @@ public final class NeededGrants {
     NeededGrants needed = new NeededGrants(settings.namespace());
     needed.everywhere();
     needed.atHome();
+    if (settings.legacyEnabled()) {
+      needed.migration();
+    }
     if (settings.leaderElection()) {
       needed.home(
           "coordination.k8s.io", "leases", List.of(), ELECTION, "leader election fails", "create");
@@ -69,6 +73,14 @@ public final class NeededGrants {
     String metrics = "metrics requests are denied";
     cluster("authentication.k8s.io", "tokenreviews", metrics, "create");
     cluster("authorization.k8s.io", "subjectaccessreviews", metrics, "create");
+  }
+
+  private void migration() {
+    String use = "Skyhooks are not migrated";
+    cluster(Keys.LEGACY_GROUP, "skyhooks", use, "get", "list", "watch", "patch");
+    cluster(Keys.LEGACY_GROUP, "deploymentpolicies", use, "get", "list", "watch");
+    cluster(OURS, "nodewrights", use, "create");
+    cluster(OURS, "deploymentpolicies", use, "create", "patch");
   }
 
   private void atHome() {

@@ -3,14 +3,14 @@ package io.nodewright.operator.publish;
 import java.nio.charset.StandardCharsets;
 
 /// Texts whose length the API server counts in bytes of UTF-8.
-final class Utf8 {
+public final class Utf8 {
 
   private static final String MORE = "…";
 
   private Utf8() {}
 
   /// The text, or as much of it as fits with an ellipsis behind it.
-  static String shorten(String text, int bytes) {
+  public static String shorten(String text, int bytes) {
     return length(text) <= bytes ? text : cut(text, bytes - length(MORE)) + MORE;
   }
 

@@ -127,6 +127,7 @@ record Picture(List<String> lines) {
           NAME_TAKEN,
           REFUSED,
           SPEC_UNUSABLE,
+          MIGRATION_HELD,
           WAITS_FOR_PROTECTED_PODS,
           DRAINING,
           DRAIN_BLOCKED,

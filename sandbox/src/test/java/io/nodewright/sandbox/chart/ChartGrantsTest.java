@@ -35,6 +35,7 @@ class ChartGrantsTest {
       strings = {
         "nameOverride=nodewright",
         "webhook.enable=false",
+        "legacy.enabled=false",
         "webhook.certManager.enabled=true",
         "webhook.secretName=own"
       })

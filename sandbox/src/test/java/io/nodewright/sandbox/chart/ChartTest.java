@@ -1,6 +1,7 @@
 package io.nodewright.sandbox.chart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -86,6 +87,8 @@ class ChartTest {
             "ClusterRoleBinding %s-webhook-cleanup",
             "CustomResourceDefinition deploymentpolicies.nodewright.nvidia.com",
             "CustomResourceDefinition nodewrights.nodewright.nvidia.com",
+            "CustomResourceDefinition deploymentpolicies.skyhook.nvidia.com",
+            "CustomResourceDefinition skyhooks.skyhook.nvidia.com",
             "Deployment %s-controller-manager",
             "Job %s-selector-migration",
             "Job %s-skyhook-cleanup",
@@ -453,9 +456,21 @@ class ChartTest {
   }
 
   @Test
+  void theLegacyApiCanBeTurnedOff() throws IOException {
+    List<JsonNode> objects =
+        helm.objects("nodewright", "ns", List.of("--set=legacy.enabled=false", "--no-hooks"));
+    assertFalse(objects.toString().contains("skyhook.nvidia.com"));
+  }
+
+  @Test
   void hasTheCrdsOfThisVersion() throws IOException {
-    for (String name : List.of("nodewrights", "deploymentpolicies")) {
-      String file = name + ".nodewright.nvidia.com.yaml";
+    for (String name :
+        List.of(
+            "nodewrights.nodewright",
+            "deploymentpolicies.nodewright",
+            "skyhooks.skyhook",
+            "deploymentpolicies.skyhook")) {
+      String file = name + ".nvidia.com.yaml";
       assertEquals(
           Files.readString(Path.of("..", "api", "src", "main", "resources", "crds", file)),
           Files.readString(Helm.CHART.resolve("files/crds").resolve(file)),

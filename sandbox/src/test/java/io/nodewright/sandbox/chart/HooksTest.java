@@ -169,6 +169,24 @@ class HooksTest {
 
   @Test
   @Order(5)
+  void turningTheLegacyApiOffFailsWhileASkyhookExists() throws IOException {
+    sandbox.apply(
+        """
+        apiVersion: skyhook.nvidia.com/v1alpha1
+        kind: Skyhook
+        metadata: {name: leftover}
+        spec: {nodeSelectors: {matchLabels: {pool: none}}}
+        """);
+
+    Helm.Result result = run("upgrade", Helm.CHART.toString(), "--set=legacy.enabled=false");
+
+    assertNotEquals(0, result.status(), result.out());
+    String log = hooks.said("nodewright-legacy-guard");
+    assertTrue(log.contains("skyhook.skyhook.nvidia.com/leftover"), log);
+  }
+
+  @Test
+  @Order(6)
   @DisplayName(
       "O38 at its deadline the clean-up fails the uninstall, and says what is held and by whom")
   void deadline() throws IOException {
@@ -191,7 +209,7 @@ class HooksTest {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   @DisplayName("O37 O39 an uninstall removes NodeWrights, then policies, under the hooks' accounts")
   void uninstall() throws IOException {
     sandbox

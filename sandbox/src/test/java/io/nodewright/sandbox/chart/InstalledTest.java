@@ -122,17 +122,7 @@ class InstalledTest {
 
   @Test
   @Order(1)
-  @DisplayName("O31 without the older group's kinds it starts and works without a word")
-  void noOlderKinds() {
-    assertEquals(
-        null,
-        sandbox
-            .client()
-            .apiextensions()
-            .v1()
-            .customResourceDefinitions()
-            .withName("skyhooks.skyhook.nvidia.com")
-            .get());
+  void logsNoWarningOrError() {
     assertEquals(List.of(), installed.lines("warn"));
     assertEquals(List.of(), installed.lines("error"));
   }

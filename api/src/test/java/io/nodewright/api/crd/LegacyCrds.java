@@ -1,0 +1,51 @@
+package io.nodewright.api.crd;
+
+import io.nodewright.api.Keys;
+import io.nodewright.api.legacy.LegacyKind;
+import java.util.Locale;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Derives the CRD of a legacy kind from that of its target, so that the two cannot drift apart.
+final class LegacyCrds {
+
+  private LegacyCrds() {}
+
+  static ObjectNode derive(LegacyKind kind, JsonNode target) {
+    ObjectNode crd = (ObjectNode) target.deepCopy();
+    crd.withObject("/metadata").put("name", kind.plural() + "." + Keys.LEGACY_GROUP);
+    crd.withObject("/spec")
+        .put("group", Keys.LEGACY_GROUP)
+        .putObject("names")
+        .put("kind", kind.kind())
+        .put("plural", kind.plural())
+        .put("singular", kind.kind().toLowerCase(Locale.ROOT));
+    ObjectNode schema = (ObjectNode) crd.requiredAt("/spec/versions/0/schema/openAPIV3Schema");
+    schema.put(
+        "description",
+        "Deprecated. Mirrored to the %s %s of the same name, and read-only from then on."
+            .formatted(Keys.GROUP, kind.targetKind()));
+    if (kind == LegacyKind.SKYHOOK) {
+      allowVersionTag(
+          (ObjectNode)
+              schema.requiredAt("/properties/spec/properties/packages/additionalProperties"));
+      // Nothing writes a Skyhook's status, so a default would report it as in progress forever.
+      schema.withObject("/properties/status").remove("default");
+    }
+    return crd;
+  }
+
+  private static void allowVersionTag(ObjectNode definition) {
+    definition
+        .withArray("/properties/image/x-kubernetes-validations")
+        .removeIf(rule -> rule.path("message").stringValue("").contains("inline tag"));
+    definition
+        .withArray("/x-kubernetes-validations")
+        .addObject()
+        .put(
+            "rule",
+            "!self.image.matches('^[^@]*:[^/@]*$') || self.image.endsWith(':' + self.version)")
+        .put("fieldPath", ".image")
+        .put("message", "contains an inline tag that differs from the version; remove the tag");
+  }
+}

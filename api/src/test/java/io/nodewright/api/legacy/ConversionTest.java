@@ -1,0 +1,67 @@
+package io.nodewright.api.legacy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.nodewright.api.Keys;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+class ConversionTest {
+
+  private static final JsonNode SOURCE =
+      json(
+          """
+      metadata:
+        name: tuning
+        generation: 3
+        labels: {app.kubernetes.io/instance: gitops}
+        annotations: {skyhook.nvidia.com/pause: "true", skyhook.nvidia.com/version: v0.15.0}
+      spec:
+        packages: {grub: {version: 1.2.3, image: "host:5000/grub:1.2.3", resources: {cpuLimit: 1}}}
+      status: {status: paused}
+      """);
+
+  @Test
+  @DisplayName("M1 M4 the target has the spec, the stamps and flow control, and nothing else")
+  void target() {
+    assertEquals(
+        json(
+            """
+        apiVersion: nodewright.nvidia.com/v1alpha1
+        kind: NodeWright
+        metadata:
+          name: tuning
+          annotations:
+            nodewright.nvidia.com/mirrored-from: tuning
+            nodewright.nvidia.com/mirrored-generation: "3"
+            nodewright.nvidia.com/pause: "true"
+        spec:
+          packages: {grub: {version: 1.2.3, image: "host:5000/grub", resources: {cpuLimit: 1}}}
+        """),
+        Conversion.target(LegacyKind.SKYHOOK, SOURCE));
+  }
+
+  @ParameterizedTest(name = "M2 M3 O24 a target mirrored from \"{0}\" at \"{1}\" is updated: {2}")
+  @CsvSource({
+    "tuning, 2, true",
+    "tuning, 3, false",
+    "tuning, 4, false",
+    "tuning, '', false",
+    "'', 2, false"
+  })
+  void update(String from, String generation, boolean updated) {
+    JsonNode target =
+        json(
+            "metadata: {uid: u, annotations: {%s: '%s', %s: '%s'}}"
+                .formatted(Keys.MIRRORED_FROM, from, Keys.MIRRORED_GENERATION, generation));
+    assertEquals(updated, Conversion.update(SOURCE, target).isPresent());
+  }
+
+  private static JsonNode json(String yaml) {
+    return YAMLMapper.shared().readTree(yaml);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.nodewright.api.legacy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,184 @@
+package io.nodewright.cli.migrate;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PodList;
+import io.nodewright.api.Keys;
+import io.nodewright.api.admission.PolicyPresence;
+import io.nodewright.api.legacy.Conversion;
+import io.nodewright.api.legacy.LegacyKeys;
+import io.nodewright.api.legacy.LegacyKind;
+import io.nodewright.api.legacy.LegacyPods;
+import io.nodewright.api.legacy.LegacyRules;
+import io.nodewright.api.legacy.MigrationHold;
+import io.nodewright.cli.cluster.ApiFailure;
+import io.nodewright.cli.cluster.ApiServer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/// Reads the state of a migration. Works before the upgrade too, when only the legacy API is
+/// served.
+public final class MigrationCheck {
+
+  private final ApiServer api;
+  private final List<MigrationReport.Row> rows = new ArrayList<>();
+  private final Set<String> blockers = new LinkedHashSet<>();
+  private final Map<String, Integer> legacyNodes = new HashMap<>();
+  private final Map<String, Integer> adoptedNodes = new HashMap<>();
+  private final Map<String, String> mirrorFailuresByUid = new HashMap<>();
+
+  private MigrationCheck(ApiServer api) {
+    this.api = api;
+  }
+
+  /// Checks the cluster.
+  public static MigrationReport of(ApiServer api) {
+    return new MigrationCheck(api).report();
+  }
+
+  private MigrationReport report() {
+    SortedMap<String, JsonNode> skyhooks = list(LegacyKind.SKYHOOK.path());
+    SortedMap<String, JsonNode> policies = list(LegacyKind.POLICY.path());
+    SortedMap<String, JsonNode> nodeWrights = list(LegacyKind.SKYHOOK.targetPath());
+    api.items("/api/v1/nodes", this::count);
+    api.items(
+        "/api/v1/namespaces/default/events?fieldSelector=reason%3DMirrorFailed",
+        event ->
+            mirrorFailuresByUid.put(
+                event.at("/involvedObject/uid").stringValue(""),
+                event.path("message").stringValue("")));
+    MigrationHold.ofSkyhooks(
+            skyhooks.values().stream()
+                .collect(Collectors.toMap(Conversion::name, MigrationCheck::status)))
+        .ifPresent(hold -> blockers.add(hold.message()));
+    check(LegacyKind.SKYHOOK, skyhooks, nodeWrights, policies.keySet());
+    nodeWrights.forEach(
+        (name, nodeWright) -> {
+          checkHold(nodeWright);
+          if (!skyhooks.containsKey(name) && legacyNodes.containsKey(name)) {
+            addRow(LegacyKind.SKYHOOK, name, MigrationReport.DELETED, nodeWright);
+          }
+        });
+    check(LegacyKind.POLICY, policies, list(LegacyKind.POLICY.targetPath()), policies.keySet());
+    return new MigrationReport(List.copyOf(rows), List.copyOf(blockers), unfinishedPods());
+  }
+
+  private void check(
+      LegacyKind kind,
+      Map<String, JsonNode> sources,
+      Map<String, JsonNode> targets,
+      Set<String> policies) {
+    LegacyRules rules =
+        new LegacyRules(
+            kind,
+            targets::containsKey,
+            policy -> policies.contains(policy) ? PolicyPresence.PRESENT : PolicyPresence.MISSING);
+    sources.forEach(
+        (name, source) -> {
+          addRow(kind, name, status(source), targets.getOrDefault(name, MissingNode.getInstance()));
+          if (!targets.containsKey(name) && !Conversion.terminating(source)) {
+            problems(rules, source)
+                .forEach(each -> blockers.add("%s %s: %s".formatted(kind.kind(), name, each)));
+          }
+        });
+  }
+
+  /// A valid object can still be denied by a cluster policy, which only the operator's event shows.
+  private List<String> problems(LegacyRules rules, JsonNode source) {
+    List<String> problems = rules.problems(source);
+    String event = mirrorFailuresByUid.get(source.at("/metadata/uid").stringValue(""));
+    return problems.isEmpty() && event != null ? List.of(event) : problems;
+  }
+
+  private void checkHold(JsonNode nodeWright) {
+    for (JsonNode condition : nodeWright.at("/status/conditions")) {
+      String message = condition.path("message").stringValue("");
+      if (condition.path("type").stringValue("").equals(MigrationHold.CONDITION)
+          && !blockers.contains(message)) {
+        blockers.add("NodeWright %s: %s".formatted(Conversion.name(nodeWright), message));
+      }
+    }
+  }
+
+  private void addRow(LegacyKind kind, String name, String status, JsonNode target) {
+    boolean hasNodes = kind == LegacyKind.SKYHOOK;
+    rows.add(
+        new MigrationReport.Row(
+            kind.kind(),
+            name,
+            status,
+            phase(target),
+            hasNodes ? legacyNodes.getOrDefault(name, 0) : 0,
+            hasNodes ? adoptedNodes.getOrDefault(name, 0) : 0,
+            Conversion.annotation(target, Keys.LEGACY_MIGRATED_AT)));
+  }
+
+  private static String phase(JsonNode target) {
+    if (target.isMissingNode()) {
+      return MigrationReport.NOT_MIRRORED;
+    }
+    if (Conversion.annotation(target, Keys.LEGACY_MIGRATED_AT).isEmpty()) {
+      return MigrationReport.MIRRORED;
+    }
+    return Conversion.annotation(target, Keys.LEGACY_PRUNED_AT).isEmpty() ? "Adopted" : "Pruned";
+  }
+
+  private static String status(JsonNode source) {
+    return Conversion.terminating(source)
+        ? "terminating"
+        : source.at("/status/status").stringValue("");
+  }
+
+  private void count(JsonNode node) {
+    String prefix = LegacyKeys.of(Keys.nodeState(""));
+    JsonNode annotations = node.at("/metadata/annotations");
+    for (String key : annotations.propertyNames()) {
+      if (key.startsWith(prefix)) {
+        String name = key.substring(prefix.length());
+        legacyNodes.merge(name, 1, Integer::sum);
+        adoptedNodes.merge(name, annotations.has(Keys.nodeState(name)) ? 1 : 0, Integer::sum);
+      }
+    }
+  }
+
+  private List<String> unfinishedPods() {
+    List<String> warnings = new ArrayList<>();
+    api.items(
+        "/api/v1/pods?labelSelector=" + ApiServer.encoded(Keys.LEGACY_NAME),
+        PodList.class,
+        pod -> {
+          if (LegacyPods.unfinished(pod)) {
+            ObjectMeta meta = pod.getMetadata();
+            warnings.add(
+                "NodeWright %s starts no stage on node %s until pod %s/%s finishes or is deleted"
+                    .formatted(
+                        meta.getLabels().get(Keys.LEGACY_NAME),
+                        pod.getSpec().getNodeName(),
+                        meta.getNamespace(),
+                        meta.getName()));
+          }
+        });
+    return warnings;
+  }
+
+  /// Objects by name; none if their CRD is not installed.
+  private SortedMap<String, JsonNode> list(String path) {
+    SortedMap<String, JsonNode> objects = new TreeMap<>();
+    try {
+      api.items(path, each -> objects.put(Conversion.name(each), each));
+    } catch (ApiFailure e) {
+      if (!e.notFound()) {
+        throw e;
+      }
+    }
+    return objects;
+  }
+}

@@ -1,0 +1,64 @@
+package io.nodewright.operator.admission;
+
+import io.nodewright.api.admission.PolicyDefaults;
+import io.nodewright.api.admission.PolicyPresence;
+import io.nodewright.api.admission.Review;
+import io.nodewright.api.legacy.Conversion;
+import io.nodewright.api.legacy.LegacyKind;
+import io.nodewright.api.legacy.LegacyRules;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/// The validating webhook of a kind of the Skyhook API group.
+record LegacyValidation(LegacyKind kind, LookUps lookUps) implements Answerer {
+
+  private static final String PATH = "/%s-skyhook-nvidia-com-v1alpha1-%s";
+
+  /// All webhooks of the group, by path.
+  static Map<String, Answerer> routes(LookUps lookUps) {
+    return Map.of(
+        PATH.formatted("mutate", "skyhook"),
+        _ -> AdmissionAnswer.adding(List.of()),
+        PATH.formatted("validate", "skyhook"),
+        new LegacyValidation(LegacyKind.SKYHOOK, lookUps),
+        PATH.formatted("mutate", "deploymentpolicy"),
+        request -> AdmissionAnswer.adding(PolicyDefaults.missing(request.object())),
+        PATH.formatted("validate", "deploymentpolicy"),
+        new LegacyValidation(LegacyKind.POLICY, lookUps));
+  }
+
+  @Override
+  public AdmissionAnswer answer(AdmissionRequest request) {
+    if (request.deletes()) {
+      return AdmissionAnswer.of(onDelete(Conversion.name(request.oldObject())));
+    }
+    LegacyRules rules =
+        new LegacyRules(
+            kind,
+            name -> exists(kind.targetPath(), name),
+            name ->
+                exists(LegacyKind.POLICY.path(), name)
+                    ? PolicyPresence.PRESENT
+                    : PolicyPresence.MISSING);
+    return AdmissionAnswer.of(
+        request.creates()
+            ? rules.onCreate(request.object())
+            : rules.onUpdate(request.oldObject(), request.object()));
+  }
+
+  private Review onDelete(String name) {
+    return switch (kind) {
+      case SKYHOOK -> Review.ACCEPTED;
+      case POLICY ->
+          LegacyRules.onPolicyDelete(name, lookUps.json(LegacyKind.SKYHOOK.path()).path("items"));
+    };
+  }
+
+  private boolean exists(String collection, String name) {
+    return !lookUps
+        .json(collection + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8))
+        .isMissingNode();
+  }
+}

@@ -1,0 +1,172 @@
+package io.nodewright.operator.legacy;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Listable;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.Keys;
+import io.nodewright.api.legacy.LegacyConfigMaps;
+import io.nodewright.api.legacy.LegacyKeys;
+import io.nodewright.api.legacy.LegacyNodeState;
+import io.nodewright.api.value.Absent;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.operator.answer.Failure;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+
+/// Adopts and prunes the nodes, ConfigMaps and pods of a Skyhook. Both are idempotent, so the next
+/// leader simply repeats an interrupted run. One Skyhook is processed at a time, which bounds
+/// memory and the load on the API server.
+final class LegacyState {
+
+  private static final long PAGE_SIZE = 200;
+  private static final int CONCURRENT_WRITES = 8;
+  private static final int CONFLICT_RETRIES = 5;
+
+  private final MigrationContext context;
+  private final KubernetesClient client;
+
+  LegacyState(MigrationContext context) {
+    this.context = context;
+    this.client = context.client();
+  }
+
+  /// Copies node state to the current keys, and returns the number of nodes that had any.
+  synchronized int adoptNodes(String name) {
+    LegacyNodeState state = new LegacyNodeState(name);
+    Set<String> adopted = ConcurrentHashMap.newKeySet();
+    updateAll(
+        client.nodes(),
+        node -> {
+          patchNode(patchNode(node, "/status", state::copyConditions), "", state::copyMetadata);
+          if (state.isOn(node.getMetadata())) {
+            adopted.add(node.getMetadata().getName());
+          }
+        });
+    return adopted.size();
+  }
+
+  synchronized void adoptConfigMaps(NodeWrightView owner) {
+    // The current label finds those that NVIDIA NodeWright has relabeled but not annotated.
+    for (String label : List.of(Keys.LEGACY_NAME, Keys.LEGACY_NODE_METADATA, Keys.NAME)) {
+      patchConfigMaps(label, owner.name(), each -> LegacyConfigMaps.adopt(each, owner));
+    }
+  }
+
+  synchronized void prune(String name) {
+    LegacyNodeState state = new LegacyNodeState(name);
+    updateAll(
+        client.nodes(),
+        node ->
+            patchNode(
+                patchNode(node, "/status", state::pruneConditions), "", state::pruneMetadata));
+    for (String label : List.of(Keys.LEGACY_NAME, Keys.LEGACY_NODE_METADATA)) {
+      patchConfigMaps(label, name, LegacyConfigMaps::prune);
+    }
+    packagePods(name).forEach(pod -> context.writes().forWrite().resource(pod).delete());
+  }
+
+  /// The Skyhook operator's package pods. It may have run in another namespace, where a second
+  /// label is required so that no workload is mistaken for one.
+  List<Pod> packagePods(String name) {
+    return client
+        .pods()
+        .inAnyNamespace()
+        .withLabel(Keys.LEGACY_NAME, name)
+        .list()
+        .getItems()
+        .stream()
+        .filter(
+            pod ->
+                pod.getMetadata().getNamespace().equals(context.namespace())
+                    || pod.getMetadata().getLabels().containsKey(LegacyKeys.of(Keys.PACKAGE)))
+        .toList();
+  }
+
+  private Node patchNode(Node node, String subresource, Function<Node, Optional<String>> patch) {
+    String path = "/api/v1/nodes/" + node.getMetadata().getName() + subresource;
+    Node current =
+        patch
+            .apply(node)
+            .map(body -> context.writes().patch(path, PatchType.STRATEGIC_MERGE, body, Node.class))
+            .orElse(node);
+    context.caches().nodes().answered(current);
+    return current;
+  }
+
+  private void patchConfigMaps(
+      String label, String name, Function<ConfigMap, Optional<String>> patch) {
+    updateAll(
+        client.configMaps().inNamespace(context.namespace()).withLabel(label, name),
+        each -> patch.apply(each).ifPresent(body -> patchConfigMap(each.getMetadata(), body)));
+  }
+
+  private void patchConfigMap(ObjectMeta meta, String patch) {
+    String path =
+        "/api/v1/namespaces/%s/configmaps/%s".formatted(meta.getNamespace(), meta.getName());
+    ConfigMap patched = context.writes().patch(path, PatchType.JSON_MERGE, patch, ConfigMap.class);
+    Map<String, String> labels = Absent.map(patched.getMetadata().getLabels());
+    if (labels.containsKey(Keys.NAME)) {
+      context.caches().configMaps().answered(patched);
+    }
+    if (labels.containsKey(Keys.NODE_METADATA)) {
+      context.caches().metadata().answered(patched);
+    }
+  }
+
+  /// Updates every listed object. One that is denied does not stop the others; the first denial is
+  /// thrown at the end.
+  private <T extends HasMetadata> void updateAll(
+      Listable<? extends KubernetesResourceList<T>> objects, Consumer<T> update) {
+    Optional<KubernetesClientException> denial = Optional.empty();
+    String next = "";
+    do {
+      KubernetesResourceList<T> page =
+          objects.list(new ListOptionsBuilder().withLimit(PAGE_SIZE).withContinue(next).build());
+      List<KubernetesClientException> denials =
+          page.getItems().stream()
+              .gather(Gatherers.mapConcurrent(CONCURRENT_WRITES, each -> tryUpdate(each, update)))
+              .flatMap(Optional::stream)
+              .toList();
+      denial = denial.or(() -> denials.stream().findFirst());
+      next = Absent.text(page.getMetadata().getContinue());
+    } while (!next.isEmpty());
+    if (denial.isPresent()) {
+      throw denial.get();
+    }
+  }
+
+  private <T extends HasMetadata> Optional<KubernetesClientException> tryUpdate(
+      T listed, Consumer<T> update) {
+    T object = listed;
+    for (int retries = 0; object != null; retries++) {
+      try {
+        update.accept(object);
+        break;
+      } catch (KubernetesClientException e) {
+        Failure.Kind kind = Failure.of(e).kind();
+        if (kind == Failure.Kind.REFUSED) {
+          return Optional.of(e);
+        }
+        if (kind != Failure.Kind.PRECONDITION || retries == CONFLICT_RETRIES) {
+          throw e;
+        }
+        object = client.resource(object).get();
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,186 @@
+package io.nodewright.operator.legacy;
+
+import io.nodewright.api.legacy.LegacyKind;
+import io.nodewright.api.legacy.MigrationHold;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the migration from the Skyhook API, and tells the reconcile loop what has to wait for it.
+public final class Migration implements AutoCloseable {
+
+  /// How often holds are re-evaluated, from caches.
+  public static final Duration RECHECK = Duration.ofSeconds(1);
+
+  private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(30);
+  private static final Logger LOG = LoggerFactory.getLogger(Migration.class);
+
+  private final MigrationContext context;
+  private final LegacyState state;
+  private final HoldReporter reporter;
+  private final Map<String, Takeover> takeoversByUid = new ConcurrentHashMap<>();
+  private final ExecutorService threads =
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("migration").factory());
+
+  /// Null while it is unknown which legacy objects exist.
+  private volatile @Nullable Mirrors mirrors;
+
+  private @Nullable MigrationHold unreadable;
+  private Instant nextDiscovery = Instant.MIN;
+  private int discoveryFailures;
+
+  /// Sends nothing. No NodeWright may be reconciled before [#start].
+  public Migration(MigrationContext context) {
+    this.context = context;
+    this.state = new LegacyState(context);
+    this.reporter = new HoldReporter(context);
+  }
+
+  /// Starts in the background. The legacy CRDs may be installed or removed at any time.
+  public void start() {
+    if (context.settings().legacyEnabled()) {
+      threads.execute(this::run);
+    } else {
+      mirrors = new Mirrors(context, Set.of());
+      LOG.info("Skyhook migration is off: LEGACY_ENABLED is false");
+    }
+  }
+
+  /// Whether a NodeWright may be reconciled now. Ask before taking the snapshot to decide on.
+  ///
+  /// Ordering and the runtime-required taint depend on all NodeWrights, so each also waits while
+  /// another is being mirrored or adopted, unless that has failed.
+  public boolean mayReconcile(String nodeWright) {
+    return context.caches().nodeWrights().view(nodeWright).map(this::mayReconcile).orElse(true);
+  }
+
+  private boolean mayReconcile(NodeWrightView nodeWright) {
+    Mirrors current = mirrors;
+    if (current == null || held(current) || current.pending()) {
+      return false;
+    }
+    return !current.servesSkyhooks()
+        || (takeover(nodeWright).mayReconcile(nodeWright) && !adopting(current));
+  }
+
+  /// Adds the nodes on which the Skyhook's own pods still run to those the engine must leave alone.
+  public SortedMap<String, String> withOccupiedNodes(
+      String nodeWright, SortedMap<String, String> busy) {
+    SortedMap<String, String> all = new TreeMap<>(busy);
+    context
+        .caches()
+        .nodeWrights()
+        .view(nodeWright)
+        .map(view -> takeoversByUid.get(view.uid()))
+        .ifPresent(takeover -> takeover.occupiedNodes().forEach(node -> all.putIfAbsent(node, "")));
+    return all;
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+
+  private static boolean held(Mirrors mirrors) {
+    return mirrors.skyhookStatuses().values().stream().anyMatch(MigrationHold::unfinished);
+  }
+
+  /// Whether a Skyhook that has run on nodes, as its status shows, is still being adopted.
+  private boolean adopting(Mirrors current) {
+    return current.skyhookStatuses().entrySet().stream()
+        .filter(skyhook -> !skyhook.getValue().isEmpty())
+        .flatMap(skyhook -> context.caches().nodeWrights().view(skyhook.getKey()).stream())
+        .anyMatch(nodeWright -> takeover(nodeWright).adopting());
+  }
+
+  private Takeover takeover(NodeWrightView nodeWright) {
+    return takeoversByUid.computeIfAbsent(
+        nodeWright.uid(),
+        _ -> {
+          Takeover takeover = new Takeover(context, state, nodeWright, this::active);
+          threads.execute(takeover);
+          return takeover;
+        });
+  }
+
+  private boolean active() {
+    Mirrors current = mirrors;
+    return context.leading().getAsBoolean() && current != null && !held(current);
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        if (Instant.now().isAfter(nextDiscovery)) {
+          discover();
+        }
+        if (context.leading().getAsBoolean()) {
+          reportHolds();
+        }
+        takeoversByUid.values().removeIf(Takeover::abandoned);
+        Thread.sleep(RECHECK);
+      }
+    } catch (InterruptedException e) {
+      stopMirrors();
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void discover() {
+    try {
+      Set<LegacyKind> served = Mirrors.served(context);
+      Mirrors current = mirrors;
+      if (current == null || !current.watches(served)) {
+        stopMirrors();
+        mirrors = new Mirrors(context, served);
+        LOG.info(
+            "Skyhook migration is {}",
+            served.isEmpty() ? "off: the legacy CRDs are not installed" : "on");
+        context.reconcileAll().run();
+      }
+      unreadable = null;
+      discoveryFailures = 0;
+      nextDiscovery = Instant.now().plus(DISCOVERY_INTERVAL);
+    } catch (RuntimeException e) {
+      discoveryFailures++;
+      if (Retries.persistent(e, discoveryFailures)) {
+        unreadable = MigrationHold.unreadable(MigrationContext.describe(e));
+      }
+      // Capped at a few seconds, because every reconcile may be waiting for this.
+      nextDiscovery = Instant.now().plus(Retries.backOff(Math.min(discoveryFailures, 3)));
+    }
+  }
+
+  private void stopMirrors() {
+    Mirrors running = mirrors;
+    mirrors = null;
+    if (running != null) {
+      running.close();
+    }
+  }
+
+  private void reportHolds() {
+    Mirrors current = mirrors;
+    Optional<MigrationHold> onAll =
+        current == null
+            ? Optional.ofNullable(unreadable)
+            : MigrationHold.ofSkyhooks(current.skyhookStatuses());
+    onAll.ifPresent(reporter::log);
+    for (NodeWrightView each : context.caches().nodeWrights().views().values()) {
+      onAll
+          .or(() -> Optional.ofNullable(takeoversByUid.get(each.uid())).flatMap(Takeover::hold))
+          .ifPresent(hold -> reporter.publish(each, hold));
+    }
+  }
+}

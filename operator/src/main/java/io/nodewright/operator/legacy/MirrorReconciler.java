@@ -1,0 +1,140 @@
+package io.nodewright.operator.legacy;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import io.fabric8.kubernetes.client.informers.cache.ItemStore;
+import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.nodewright.api.Keys;
+import io.nodewright.api.legacy.LegacyKind;
+import io.nodewright.operator.leadership.FenceClosed;
+import io.nodewright.operator.observe.TrimmedCache;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Mirrors the objects of one legacy kind to the current API group. It never deletes a target.
+abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S> {
+
+  /// How soon a deleted target or a newly won lease is noticed. A resync only reads caches.
+  private static final Duration RESYNC = Duration.ofSeconds(1);
+
+  /// Failed attempts between two events; about ten minutes at the longest back-off.
+  private static final int REPORT_EVERY = 10;
+
+  // The framework reads the resource type from a reconciler's class.
+  static final class Skyhooks extends MirrorReconciler<LegacyObject.Skyhook> {
+    Skyhooks(MigrationContext context) {
+      super(LegacyKind.SKYHOOK, context, context.caches().nodeWrights());
+    }
+  }
+
+  static final class Policies extends MirrorReconciler<LegacyObject.Policy> {
+    Policies(MigrationContext context) {
+      super(LegacyKind.POLICY, context, context.caches().policies());
+    }
+  }
+
+  /// The outcome of the last attempt to mirror one generation of a source.
+  ///
+  /// @param failures consecutive failed attempts; 0 after a success
+  /// @param reported whether the failure was reported, as one that a retry is unlikely to fix
+  private record Attempt(long generation, int failures, boolean reported) {}
+
+  private final LegacyKind kind;
+  private final MigrationContext context;
+  private final TrimmedCache<?, ?> targets;
+  private final MirrorWrites writes;
+  private final ItemStore<S> sources = new BasicItemStore<>(Cache::metaNamespaceKeyFunc);
+  private final Map<String, Attempt> attemptsByUid = new ConcurrentHashMap<>();
+
+  private MirrorReconciler(LegacyKind kind, MigrationContext context, TrimmedCache<?, ?> targets) {
+    this.kind = kind;
+    this.context = context;
+    this.targets = targets;
+    this.writes = new MirrorWrites(context);
+  }
+
+  void register(Operator framework) {
+    framework.register(
+        this,
+        controller ->
+            controller
+                .withName("legacy-" + kind.plural())
+                .withItemStore(sources)
+                .withTriggerReconcilerOnAllEvents(true)
+                .withGenerationAware(false));
+  }
+
+  /// The legacy objects that are not being deleted.
+  List<S> sources() {
+    return sources.values().filter(each -> !each.isMarkedForDeletion()).toList();
+  }
+
+  /// Whether a target is about to be created or updated. Reported failures do not count.
+  boolean pending() {
+    return sources().stream().anyMatch(each -> !inSync(each) && !lastAttempt(each).reported());
+  }
+
+  @Override
+  public UpdateControl<S> reconcile(S source, Context<S> event) {
+    if (event.isPrimaryResourceDeleted()) {
+      attemptsByUid.remove(source.getMetadata().getUid());
+      return UpdateControl.noUpdate();
+    }
+    Duration next = RESYNC;
+    try {
+      if (context.leading().getAsBoolean()) {
+        mirror(source);
+      }
+    } catch (FenceClosed | KubernetesClientException e) {
+      next = failed(source, e);
+    }
+    return UpdateControl.<S>noUpdate().rescheduleAfter(next);
+  }
+
+  private void mirror(S source) {
+    ObjectMeta meta = source.getMetadata();
+    if (source.isMarkedForDeletion()) {
+      writes.removeFinalizer(kind, meta);
+    } else if (!inSync(source)) {
+      writes.sync(kind, meta.getName());
+      attemptsByUid.put(meta.getUid(), new Attempt(meta.getGeneration(), 0, false));
+    }
+  }
+
+  /// Handled here and not by the framework's retry, which logs a stack trace for a user's mistake.
+  private Duration failed(S source, RuntimeException cause) {
+    ObjectMeta meta = source.getMetadata();
+    Attempt last = lastAttempt(source);
+    int failures = last.generation() == meta.getGeneration() ? last.failures() + 1 : 1;
+    boolean report = last.reported() || Retries.persistent(cause, failures);
+    attemptsByUid.put(meta.getUid(), new Attempt(meta.getGeneration(), failures, report));
+    if (report && (!last.reported() || failures % REPORT_EVERY == 1)) {
+      String step =
+          source.isMarkedForDeletion()
+              ? "remove the finalizer " + Keys.LEGACY_FINALIZER
+              : "mirror this object to a %s %s".formatted(Keys.GROUP, kind.targetKind());
+      new MigrationEvents(context)
+          .mirrorFailed(
+              source, "Failed to %s: %s".formatted(step, MigrationContext.describe(cause)));
+    }
+    return Retries.backOff(failures);
+  }
+
+  private boolean inSync(S source) {
+    Attempt last = lastAttempt(source);
+    return last.failures() == 0
+        && last.generation() == source.getMetadata().getGeneration()
+        && targets.view(source.getMetadata().getName()).isPresent();
+  }
+
+  private Attempt lastAttempt(S source) {
+    return attemptsByUid.getOrDefault(source.getMetadata().getUid(), new Attempt(0, 0, false));
+  }
+}

@@ -1,0 +1,85 @@
+package io.nodewright.operator.legacy;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.nodewright.api.Keys;
+import io.nodewright.api.legacy.Conversion;
+import io.nodewright.api.legacy.LegacyKind;
+import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.Patches;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/// The mirror's writes. Sources are read live, so that a stale cache cannot bring back the target
+/// of a Skyhook that was just deleted.
+record MirrorWrites(MigrationContext context) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MirrorWrites.class);
+
+  /// Creates or updates the target of the legacy object with this name, if there is such an object.
+  void sync(LegacyKind kind, String name) {
+    Optional<JsonNode> source = context.read(kind.path() + "/" + name);
+    if (source.isEmpty() || Conversion.terminating(source.get())) {
+      return;
+    }
+    String path = kind.targetPath() + "/" + name;
+    Optional<JsonNode> target = context.read(path);
+    if (target.isEmpty()) {
+      create(kind, source.get());
+    } else {
+      Conversion.update(source.get(), target.get())
+          .ifPresent(
+              patch ->
+                  cache(kind, context.writes().patch(path, PatchType.JSON, patch, JsonNode.class)));
+    }
+  }
+
+  /// Removes the Skyhook operator's finalizer, which nothing else would remove.
+  void removeFinalizer(LegacyKind kind, ObjectMeta source) {
+    List<String> finalizers = new ArrayList<>(Absent.list(source.getFinalizers()));
+    if (finalizers.remove(Keys.LEGACY_FINALIZER)) {
+      String patch =
+          Patches.merge(
+              source.getUid(),
+              Map.of("resourceVersion", source.getResourceVersion(), "finalizers", finalizers),
+              Map.of());
+      context
+          .writes()
+          .patch(kind.path() + "/" + source.getName(), PatchType.JSON_MERGE, patch, JsonNode.class);
+    }
+  }
+
+  private void create(LegacyKind kind, JsonNode source) {
+    String policy = source.at("/spec/deploymentPolicy").stringValue("");
+    if (kind == LegacyKind.SKYHOOK && !policy.isEmpty()) {
+      // Admission rejects a NodeWright whose policy does not exist yet.
+      sync(LegacyKind.POLICY, URLEncoder.encode(policy, StandardCharsets.UTF_8));
+    }
+    cache(kind, context.writes().send("POST", kind.targetPath(), Conversion.target(kind, source)));
+    LOG.atInfo()
+        .addKeyValue("kind", kind.kind())
+        .addKeyValue("object", Conversion.name(source))
+        .log("Mirrored a legacy object");
+  }
+
+  private void cache(LegacyKind kind, Object target) {
+    KubernetesSerialization json = context.client().getKubernetesSerialization();
+    switch (kind) {
+      case SKYHOOK ->
+          context.caches().nodeWrights().answered(json.convertValue(target, NodeWright.class));
+      case POLICY ->
+          context.caches().policies().answered(json.convertValue(target, DeploymentPolicy.class));
+    }
+    context.reconcileAll().run();
+  }
+}

@@ -1,0 +1,28 @@
+package io.nodewright.operator.legacy;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.operator.answer.Failure;
+import java.time.Duration;
+
+/// The retry policy of all migration steps.
+final class Retries {
+
+  /// About half a minute: time for the operator's own webhooks to become ready after an upgrade.
+  private static final int TRANSIENT_FAILURES = 5;
+
+  private static final int MAX_DOUBLINGS = 6;
+
+  private Retries() {}
+
+  /// The delay after this many consecutive failures: 1 s, doubling to about a minute.
+  static Duration backOff(int failures) {
+    return Duration.ofSeconds(1L << Math.clamp(failures - 1L, 0, MAX_DOUBLINGS));
+  }
+
+  /// Whether a failure should be reported, and other NodeWrights should stop waiting for the step.
+  static boolean persistent(RuntimeException cause, int failures) {
+    return failures > TRANSIENT_FAILURES
+        || (cause instanceof KubernetesClientException answer
+            && Failure.of(answer).kind() == Failure.Kind.REFUSED);
+  }
+}

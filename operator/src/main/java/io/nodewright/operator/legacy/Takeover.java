@@ -1,0 +1,235 @@
+package io.nodewright.operator.legacy;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.Keys;
+import io.nodewright.api.legacy.LegacyKeys;
+import io.nodewright.api.legacy.LegacyKind;
+import io.nodewright.api.legacy.LegacyPods;
+import io.nodewright.api.legacy.MigrationHold;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.Patches;
+import io.nodewright.api.value.Times;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Texts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Takes one NodeWright through adoption, the rollback window and pruning, on a thread of its own.
+/// Progress is stored in two annotations on the NodeWright, each written after the work it records.
+final class Takeover implements Runnable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
+  private static final Duration POD_POLL = Duration.ofSeconds(5);
+
+  private enum Phase {
+    ADOPTING,
+    ROLLBACK_WINDOW,
+    PRUNED,
+    DONE
+  }
+
+  private final MigrationContext context;
+  private final LegacyState state;
+  private final MigrationEvents events;
+  private final BooleanSupplier active;
+  private final String name;
+  private final String uid;
+  private volatile Phase phase = Phase.ADOPTING;
+  private volatile List<Pod> unfinishedPods = List.of();
+  private volatile String failure = "";
+  private volatile boolean abandoned;
+  private Instant pruneAt = Instant.MAX;
+  private int failures;
+
+  /// Prepares the takeover; `active` tells whether this replica leads and no hold is in place.
+  Takeover(
+      MigrationContext context,
+      LegacyState state,
+      NodeWrightView nodeWright,
+      BooleanSupplier active) {
+    this.context = context;
+    this.state = state;
+    this.events = new MigrationEvents(context);
+    this.active = active;
+    this.name = nodeWright.name();
+    this.uid = nodeWright.uid();
+  }
+
+  /// Whether adoption is under way and expected to finish.
+  boolean adopting() {
+    return phase == Phase.ADOPTING && failure.isEmpty();
+  }
+
+  /// The hold on this NodeWright while adoption keeps failing.
+  Optional<MigrationHold> hold() {
+    String cause = failure;
+    return phase == Phase.ADOPTING && !cause.isEmpty()
+        ? Optional.of(MigrationHold.adoptionFailed(cause))
+        : Optional.empty();
+  }
+
+  boolean mayReconcile(NodeWrightView nodeWright) {
+    return switch (phase) {
+      case ADOPTING -> false;
+      case ROLLBACK_WINDOW -> !uninstalling(nodeWright) || !failure.isEmpty();
+      case PRUNED, DONE -> true;
+    };
+  }
+
+  /// Nodes on which a package pod of the Skyhook may still be changing the host.
+  List<String> occupiedNodes() {
+    return unfinishedPods.stream().map(pod -> pod.getSpec().getNodeName()).distinct().toList();
+  }
+
+  /// Whether the NodeWright has left the cache, so that this takeover can be dropped.
+  boolean abandoned() {
+    return abandoned || (phase == Phase.DONE && cached().isEmpty());
+  }
+
+  @Override
+  public void run() {
+    try {
+      while (phase != Phase.DONE) {
+        if (cached().isEmpty()) {
+          abandoned = true;
+          return;
+        }
+        if (active.getAsBoolean()) {
+          cached().ifPresent(this::tryStep);
+        }
+        Thread.sleep(
+            failures == 0 && !unfinishedPods.isEmpty() ? POD_POLL : Retries.backOff(failures));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void tryStep(NodeWrightView nodeWright) {
+    try {
+      step(nodeWright);
+      failures = 0;
+      failure = "";
+    } catch (RuntimeException e) {
+      failures++;
+      if (Retries.persistent(e, failures)) {
+        failure = MigrationContext.describe(e);
+        LOG.atWarn()
+            .addKeyValue("nodewright", name)
+            .addKeyValue("error", failure)
+            .log(
+                "Failed to {} the Skyhook's state; retrying",
+                phase == Phase.ADOPTING ? "adopt" : "prune");
+      }
+    }
+  }
+
+  private void step(NodeWrightView nodeWright) {
+    refreshPods();
+    if (phase == Phase.ADOPTING) {
+      adopt(nodeWright);
+      context.reconcileAll().run();
+    }
+    if (phase == Phase.ROLLBACK_WINDOW
+        && (!Instant.now().isBefore(pruneAt) || uninstalling(nodeWright))) {
+      state.prune(name);
+      phase = Phase.PRUNED;
+    }
+    if (phase == Phase.PRUNED && unfinishedPods.isEmpty()) {
+      events.progress(
+          stamp(Keys.LEGACY_PRUNED_AT),
+          "Pruned",
+          "The rollback window has ended; removed the Skyhook's node state and package pods");
+      phase = Phase.DONE;
+    }
+  }
+
+  private void adopt(NodeWrightView nodeWright) {
+    NodeWright stored = context.client().resources(NodeWright.class).withName(name).require();
+    Map<String, String> annotations = Absent.map(stored.getMetadata().getAnnotations());
+    if (annotations.containsKey(Keys.LEGACY_PRUNED_AT) || !replacesSkyhook(annotations)) {
+      phase = Phase.DONE;
+      return;
+    }
+    state.adoptConfigMaps(nodeWright);
+    // Nodes are adopted only once, or the legacy copies would undo a later reset.
+    if (!annotations.containsKey(Keys.LEGACY_MIGRATED_AT)) {
+      int nodes = state.adoptNodes(name);
+      events.progress(
+          stamp(Keys.LEGACY_MIGRATED_AT),
+          "Adopted",
+          "Adopted the Skyhook's state on %d node(s)".formatted(nodes));
+    }
+    unfinishedPods = state.packagePods(name).stream().filter(LegacyPods::unfinished).toList();
+    if (!unfinishedPods.isEmpty()) {
+      events.progress(
+          stored,
+          "WaitingForPods",
+          "No stage starts on %s until the Skyhook's package pods there finish or are deleted (kubectl get pods -A -l %s=%s)"
+              .formatted(Texts.some(occupiedNodes()), Keys.LEGACY_NAME, name));
+    }
+    pruneAt =
+        Times.parse(annotations.get(Keys.LEGACY_MIGRATED_AT))
+            .orElseGet(Instant::now)
+            .plus(context.settings().legacyCleanupDelay());
+    phase = Phase.ROLLBACK_WINDOW;
+  }
+
+  /// A NodeWright that the user applied before the mirror could must not rerun packages either.
+  private boolean replacesSkyhook(Map<String, String> annotations) {
+    String label = LegacyKeys.of(Keys.status(name));
+    return annotations.containsKey(Keys.MIRRORED_FROM)
+        || annotations.containsKey(Keys.LEGACY_MIGRATED_AT)
+        || context.caches().nodes().views().values().stream()
+            .anyMatch(node -> node.labels().containsKey(label))
+        || context.read(LegacyKind.SKYHOOK.path() + "/" + name).isPresent();
+  }
+
+  /// A deletion that uninstalls packages ends the window early. Otherwise the next NodeWright of
+  /// this name would adopt state that lists them as installed.
+  private static boolean uninstalling(NodeWrightView nodeWright) {
+    return nodeWright.deleting()
+        && nodeWright.spec().packages().values().stream().anyMatch(PackageSpec::uninstallEnabled);
+  }
+
+  private void refreshPods() {
+    List<Pod> before = unfinishedPods;
+    unfinishedPods =
+        before.stream()
+            .map(pod -> context.client().resource(pod).get())
+            .filter(pod -> pod != null && LegacyPods.unfinished(pod))
+            .toList();
+    if (unfinishedPods.size() < before.size()) {
+      context.reconcileAll().run();
+    }
+  }
+
+  private NodeWright stamp(String annotation) {
+    String patch =
+        Patches.merge(
+            uid, Map.of("annotations", Map.of(annotation, Times.text(Instant.now()))), Map.of());
+    NodeWright stamped =
+        context
+            .writes()
+            .patch(
+                LegacyKind.SKYHOOK.targetPath() + "/" + name,
+                PatchType.JSON_MERGE,
+                patch,
+                NodeWright.class);
+    context.caches().nodeWrights().answered(stamped);
+    return stamped;
+  }
+
+  private Optional<NodeWrightView> cached() {
+    return context.caches().nodeWrights().view(name).filter(view -> view.uid().equals(uid));
+  }
+}
