@@ -40,6 +40,8 @@
     <archunit.version>1.5.1</archunit.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <error-prone.version>2.50.0</error-prone.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
+    <cyclonedx.version>12.2.0</cyclonedx.version>
     <fabric8.version>8.0.0</fabric8.version>
     <google-java-format.version>1.36.1</google-java-format.version>
     <jackson.version>3.2.4</jackson.version>
@@ -199,6 +201,16 @@
         <groupId>org.commonmark</groupId>
         <artifactId>commonmark</artifactId>
         <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-core-java</artifactId>
+        <version>${cyclonedx.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -12,6 +12,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.cyclonedx</groupId>
+      <artifactId>cyclonedx-core-java</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.nodewright</groupId>
       <artifactId>nodewright-oci</artifactId>
     </dependency>

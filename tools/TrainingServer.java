@@ -44,7 +44,7 @@ import org.bouncycastle.util.io.pem.PemWriter;
 public final class TrainingServer {
 
   private static final int NODES = 500;
-  private static final String BINARY = "application/vnd.kubernetes.protobuf";
+
   private static final String NODEWRIGHT =
       """
       {"apiVersion":"nodewright.nvidia.com/v1alpha1","kind":"NodeWright","metadata":{"name":"tune",
@@ -166,16 +166,9 @@ public final class TrainingServer {
 
   private static void answer(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().getPath();
-    String accepted = String.valueOf(exchange.getRequestHeaders().getFirst("Accept"));
-    byte[] body;
-    if (path.equals("/api/v1/nodes") && accepted.startsWith(BINARY)) {
-      body = compressed(binaryNodes());
-      exchange.getResponseHeaders().add("Content-Type", BINARY);
-      exchange.getResponseHeaders().add("Content-Encoding", "gzip");
-    } else {
-      body = body(path).getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().add("Content-Type", "application/json");
-    }
+    byte[] body = compressed(body(path).getBytes(StandardCharsets.UTF_8));
+    exchange.getResponseHeaders().add("Content-Type", "application/json");
+    exchange.getResponseHeaders().add("Content-Encoding", "gzip");
     exchange.sendResponseHeaders(200, body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
@@ -207,57 +200,6 @@ public final class TrainingServer {
       zip.write(body);
     }
     return out.toByteArray();
-  }
-
-  /// The same nodes, as an API server writes them in binary form.
-  private static byte[] binaryNodes() {
-    ByteArrayOutputStream list = new ByteArrayOutputStream();
-    field(list, 1, message(text(2, "9")));
-    for (int i = 0; i < NODES; i++) {
-      byte[] labels = message(text(1, "pool"), text(2, "gpu"));
-      byte[] record =
-          message(
-              text(1, "nodewright.nvidia.com/nodeState_tune"),
-              text(
-                  2,
-                  "{\"grub|1.4.0\":{\"name\":\"grub\",\"version\":\"1.4.0\",\"image\":\"example/grub\","
-                      + "\"stage\":\"config\",\"state\":\"complete\",\"restarts\":1}}"));
-      byte[] metadata =
-          message(text(1, "node-" + i), text(6, "5"), part(11, labels), part(12, record));
-      field(list, 2, message(part(1, metadata), part(2, new byte[] {4 << 3, 1})));
-    }
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    all.writeBytes("k8s\0".getBytes(StandardCharsets.UTF_8));
-    field(all, 2, list.toByteArray());
-    return all.toByteArray();
-  }
-
-  private static byte[] message(byte[]... parts) {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    for (byte[] part : parts) {
-      all.writeBytes(part);
-    }
-    return all.toByteArray();
-  }
-
-  private static byte[] text(int number, String value) {
-    return part(number, value.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static byte[] part(int number, byte[] value) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    field(out, number, value);
-    return out.toByteArray();
-  }
-
-  private static void field(ByteArrayOutputStream out, int number, byte[] value) {
-    out.write(number << 3 | 2);
-    int length = value.length;
-    for (; length > 0x7F; length >>>= 7) {
-      out.write(length & 0x7F | 0x80);
-    }
-    out.write(length);
-    out.writeBytes(value);
   }
 
   private static String list(String items) {

@@ -5,6 +5,8 @@
 #   dist/kubectl-nodewright-<platform>.tar.gz    the same; nothing else has to be installed
 #   dist/kubectl-nodewright-any.tar.gz           without the runtime, for any JDK 25
 #   dist/nodewright.yaml                         the Krew manifest of what was built
+#
+# NODEWRIGHT_RELEASE_URL is the URL of the directory where the archives will be published.
 set -euo pipefail
 
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -26,15 +28,14 @@ one_jar() {
     case $jar in *-tests.jar | *-sources.jar) continue ;; esac
     (cd "$work" && "$JAVA_HOME/bin/jar" xf "$jar")
   done
-  # The start cache takes no class files as old as picocli's.
-  "$JAVA_HOME/bin/java" "$ROOT/tools/NewClassFiles.java" "$work" "$work/picocli"
   # Java looks through all providers of algorithms for one that the runtime left out; none of these is used.
   rm -rf "$work"/META-INF/services/java.security.Provider "$work"/META-INF/*.SF "$work"/META-INF/*.RSA "$work"/META-INF/*.DSA "$work"/META-INF/maven \
     "$work"/module-info.class "$work"/META-INF/versions/*/module-info.class
   find "$work" -exec touch -h -d 2026-01-01T00:00:00Z {} + 2>/dev/null || true
-  printf 'Multi-Release: true\n' >"$work/manifest"
-  (cd "$work" && "$JAVA_HOME/bin/jar" --create --file "$1" --manifest manifest --date 2026-01-01T00:00:00Z \
-    $(ls -A | grep -v -x -e manifest))
+  printf 'Multi-Release: true\n' >"$work/.manifest"
+  (cd "$work" && "$JAVA_HOME/bin/jar" --create --file "$1" --manifest .manifest --date 2026-01-01T00:00:00Z ./*)
+  # The AOT cache records this time, and the launcher restores it.
+  TZ=UTC touch -t 202601010000 "$1"
   rm -rf "$work"
 }
 
@@ -87,30 +88,45 @@ metadata:
   name: nodewright
 spec:
   version: $version
-  shortDescription: See and steer NodeWrights
+  shortDescription: Inspect and manage NodeWright rollouts
   description: |
-    Shows where the packages of NodeWrights are on the nodes of a cluster and why a node waits;
-    pauses, resets and runs them again.
+    Shows the state of NodeWright packages on each node and explains why a node is waiting.
+    Pauses, resets and reruns rollouts, and builds and tests packages.
   platforms:
   - selector:
       matchLabels: {os: $os, arch: $arch}
-    uri: kubectl-nodewright-$platform.tar.gz
+    uri: ${NODEWRIGHT_RELEASE_URL:+${NODEWRIGHT_RELEASE_URL%/}/}kubectl-nodewright-$platform.tar.gz
     sha256: $sum
     bin: kubectl-nodewright-$platform/bin/kubectl-nodewright
 YAML
 }
 
-rm -rf "$home" "$DIST/kubectl-nodewright-any"
-mkdir -p "$home/lib" "$DIST/kubectl-nodewright-any/lib"
-one_jar "$home/lib/kubectl-nodewright.jar"
-cp -p "$home/lib/kubectl-nodewright.jar" "$DIST/kubectl-nodewright-any/lib/"
-scripts "$home"
-scripts "$DIST/kubectl-nodewright-any"
-# A JDK without jmods links from itself (JDK 24 and newer).
+# archive DIRECTORY: Krew extracts only files and directories, so links are replaced by copies.
+archive() {
+  cp -RLp "$1" "$1.copy"
+  rm -rf "$1"
+  mv "$1.copy" "$1"
+  tar -C "$DIST" -czf "$1.tar.gz" "${1##*/}"
+}
+
+any=$DIST/kubectl-nodewright-any
+rm -rf "$home"{,.copy,.tar.gz} "$any"{,.copy} "$DIST/nodewright.yaml"
+mkdir -p "$any/lib"
+one_jar "$any/lib/kubectl-nodewright.jar"
+scripts "$any"
+archive "$any"
+if [[ ! -d $JAVA_HOME/jmods && $(LC_ALL=C "$JAVA_HOME/bin/jlink" --help) != *'run-time image enabled'* ]]; then
+  echo "dist: this JDK cannot link a runtime, so only ${any##*/}.tar.gz was built." \
+    'For the self-contained archive and the Krew manifest, set JAVA_HOME to Temurin 25.' >&2
+  echo "$any/bin/kubectl-nodewright"
+  exit
+fi
+cp -Rp "$any" "$home"
 "$JAVA_HOME/bin/jlink" --add-modules "$MODULES" --strip-java-debug-attributes --no-header-files --no-man-pages \
   --output "$home/runtime"
 train
-tar -C "$DIST" -czf "$DIST/kubectl-nodewright-$platform.tar.gz" "kubectl-nodewright-$platform"
-tar -C "$DIST" -czf "$DIST/kubectl-nodewright-any.tar.gz" kubectl-nodewright-any
+archive "$home"
 manifest >"$DIST/nodewright.yaml"
+[ -n "${NODEWRIGHT_RELEASE_URL:-}" ] ||
+  echo 'dist: NODEWRIGHT_RELEASE_URL is not set, so the Krew manifest works only with --archive.' >&2
 echo "$home/bin/kubectl-nodewright"

@@ -4,7 +4,23 @@ set -euo pipefail
 # shellcheck source=/dev/null
 source "${STEP_ROOT:?STEP_ROOT is not set}/lib/common.sh"
 
-put "$DROP_IN" 0644 < "$(config_file drop-in.toml)"
+drop_in="$(config_file drop-in.toml)"
+
+# containerd 1.x replaces a plugin's whole section on import, so one CRI key in a drop-in would reset
+# SystemdCgroup, the sandbox image and the runtimes. containerd 2 merges key by key.
+if [[ ! "$(containerd --version 2> /dev/null)" =~ \ v?([2-9]|[1-9][0-9])\.[0-9] ]]; then
+  activated=("$drop_in")
+  # Adding the import also activates files that are already in the directory.
+  if [[ ! -f "$MAIN" ]] || ! imports "$MAIN"; then activated+=("$FOLDER"/*.toml); fi
+  for file in "${activated[@]}"; do
+    if grep -qsE "^[[:space:][]*[\"']?plugins[\"']?[[:space:]]*[].=]" "$file"; then
+      die "$file has plugin settings, which need containerd 2 or later on the PATH:" \
+        "1.x would discard the plugin's other settings. Set them in $MAIN instead."
+    fi
+  done
+fi
+
+put "$DROP_IN" 0644 < "$drop_in"
 if [[ -f "$MAIN" ]]; then
   if ! imports "$MAIN"; then
     content="$(with_imports "$MAIN")" # first, for a pipe would write what there is when this fails

@@ -68,6 +68,8 @@ put() {
   folder "$(dirname -- "$target")"
   keep "$target"
   tmp="$(mktemp "$target.XXXXXX")"
+  # Keep the owner, ACL and SELinux label of the file being replaced.
+  [[ ! -f "$target" ]] || cp --attributes-only --preserve=all -- "$target" "$tmp"
   cat > "$tmp"
   chmod -- "$mode" "$tmp"
   if [[ -f "$target" && ! -L "$target" && "$(stat -c %a -- "$target")" == "$(stat -c %a -- "$tmp")" \

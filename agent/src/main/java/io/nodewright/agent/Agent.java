@@ -71,7 +71,7 @@ public record Agent(Container container, InstantSource clock, StopSignal stop) {
       messages.failed(e);
       return FAILED;
     } catch (ExceptionInInitializerError e) {
-      messages.failed(AgentFailure.of("this computer cannot run the agent: " + e.getCause()));
+      messages.failed(AgentFailure.of("this machine cannot run the agent: " + e.getCause()));
       return FAILED;
     } catch (RuntimeException | Error e) {
       messages.failed(AgentFailure.of("internal error: " + e));
@@ -118,7 +118,7 @@ public record Agent(Container container, InstantSource clock, StopSignal stop) {
           Detail.of("value", environment.getOrDefault(name, "")));
     }
     if (settings.rootMode() == RootMode.PREFIX) {
-      messages.warn("root mode is prefix: steps run without a changed root, for tests only");
+      messages.warn("root mode is prefix: steps run without chroot (for tests only)");
     }
   }
 

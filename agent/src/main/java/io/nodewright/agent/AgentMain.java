@@ -2,6 +2,7 @@ package io.nodewright.agent;
 
 import io.nodewright.agent.process.StopSignal;
 import io.nodewright.agent.report.Messages;
+import io.nodewright.agent.settings.ContainerEnvironment;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -35,7 +36,7 @@ public final class AgentMain {
                 () -> {
                   if (!exitCode.isDone()) {
                     stop.raise();
-                    stderr.info("asked to stop: a running step is left to finish, no other starts");
+                    stderr.info("stop requested; waiting for the current step to finish");
                   }
                   Runtime.getRuntime().halt(exitCode.join());
                 });
@@ -43,7 +44,10 @@ public final class AgentMain {
     Agent agent = new Agent(Container.real(), InstantSource.system(), stop);
     exitCode.complete(
         agent.run(
-            List.of(arguments), environment(), new FileOutputStream(FileDescriptor.out), err));
+            List.of(arguments),
+            ContainerEnvironment.restore(environment()),
+            new FileOutputStream(FileDescriptor.out),
+            err));
     System.exit(exitCode.join());
   }
 

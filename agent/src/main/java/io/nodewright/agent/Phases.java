@@ -112,7 +112,7 @@ record Phases(
     ResourceId id = settings.resourceId();
     if (!config.name().equals(id.packageKey()) || !config.version().equals(id.version())) {
       messages.info(
-          "the package differs from what the resource calls it",
+          "package name or version in config.json differs from the NodeWright",
           Detail.of("package", config.name() + " " + config.version()),
           Detail.of("resource", id.packageKey() + " " + id.version()));
     }
@@ -142,7 +142,7 @@ record Phases(
     try {
       return new GuardedTree(root, hostPath, drafts());
     } catch (IOException e) {
-      throw phase.failure("\"" + hostPath + "\" cannot be looked up: " + Causes.of(e));
+      throw phase.failure("\"" + hostPath + "\" cannot be resolved: " + Causes.of(e));
     }
   }
 

@@ -63,7 +63,7 @@ class AcceptedManifestTest {
         arguments(
             "B44 a doubled key, the last one counts",
             anApplyPackage().json().replaceFirst("\\{", "{\"package_name\": 5, "),
-            "/package_name: the key stands twice"));
+            "/package_name: duplicate key"));
     rows.add(
         top(
             "B30 the mode interrupt is never run",

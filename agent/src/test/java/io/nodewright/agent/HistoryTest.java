@@ -173,7 +173,7 @@ class HistoryTest {
     host.write(LEDGER, text);
     Ran ran = host.run("apply-check");
     assertEquals(0, ran.exit());
-    assertTrue(ran.errors().getFirst().contains("msg=\"history: not a version history"));
+    assertTrue(ran.errors().getFirst().contains("msg=\"history: invalid history file"));
     assertTrue(host.read(LEDGER).contains("\"current-version\": \"2.0.0\""));
   }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Interrupts that are no reboot (06 §11). The host's `systemctl` and `service` are stand-ins that
@@ -246,5 +247,20 @@ class InterruptTest {
 
     assertEquals(0, host.interrupt(NO_OP).exit());
     assertFalse(host.exists("/etc/x"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/etc/init.d/procps, service procps force-reload",
+    "/usr/lib/systemd/system/systemd-sysctl.service, systemctl restart systemd-sysctl",
+    "/etc/sysctl.conf, sysctl -e --system"
+  })
+  void restartAllServicesUsesWhatTheHostProvides(String file, String command) throws IOException {
+    host.hostProgram("sysctl", "").write(file, "");
+
+    assertEquals(0, host.interrupt("{\"type\":\"restart_all_services\"}").exit());
+
+    assertEquals(List.of(command), host.calls());
+    assertEquals(List.of("restart_all_services_0.complete"), host.names(MARKERS));
   }
 }

@@ -179,7 +179,7 @@ class ManifestTest {
         step(
             "A19 B25 env of a name that sets another variable",
             aStep("a.sh").with("env", "{\"STEP_ROOT=/x:\": \"y\"}"),
-            FIT + "/modes/apply/0/env: \"STEP_ROOT=/x:\" cannot be the name of a variable"),
+            FIT + "/modes/apply/0/env: \"STEP_ROOT=/x:\" is not a valid variable name"),
         step(
             "B25 on_host a text",
             aStep("a.sh").with("on_host", "\"true\""),

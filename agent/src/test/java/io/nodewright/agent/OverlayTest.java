@@ -1,6 +1,7 @@
 package io.nodewright.agent;
 
 import static io.nodewright.agent.PackageJson.anApplyPackage;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -141,7 +143,7 @@ class OverlayTest {
     assertRefused(host.run("apply"), "root_dir: \"" + ROOT_DIR + "/etc/z\" links to itself");
     Files.delete(bad);
     Files.createSymbolicLink(bad, Path.of("/nowhere"));
-    assertRefused(host.run("apply"), "is a link to nothing");
+    assertRefused(host.run("apply"), "does not exist (dangling symlink)");
     Files.delete(bad);
     assertEquals(0, new ProcessBuilder("mkfifo", bad.toString()).start().waitFor());
     assertRefused(host.run("apply"), "root_dir: \"" + ROOT_DIR + "/etc/z\" is not a regular file");
@@ -170,5 +172,24 @@ class OverlayTest {
     assertEquals(0, host.run(mode).exit());
 
     assertEquals("x", host.read("/etc/x"));
+  }
+
+  @Test
+  void replacedFileKeepsItsOwnerAndExtendedAttributes() throws IOException {
+    host.write("/etc/x", "old and longer");
+    host.write(ROOT_DIR + "/etc/x", "new");
+    Path file = host.path("/etc/x");
+    if (Files.getAttribute(file, "unix:uid").equals(0)) {
+      Files.setAttribute(file, "unix:uid", 12);
+      Files.setAttribute(file, "unix:gid", 123);
+    }
+    Map<String, Object> owner = Files.readAttributes(file, "unix:uid,gid");
+    Files.setAttribute(file, "user:label", new byte[] {7});
+
+    assertEquals(0, host.run("apply").exit());
+
+    assertEquals("new", host.read("/etc/x"));
+    assertEquals(owner, Files.readAttributes(file, "unix:uid,gid"));
+    assertArrayEquals(new byte[] {7}, (byte[]) Files.getAttribute(file, "user:label"));
   }
 }

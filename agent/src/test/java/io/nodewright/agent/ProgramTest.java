@@ -97,7 +97,7 @@ class ProgramTest {
     try (AgentProcess agent = AgentProcess.start(host, "apply")) {
       agent.awaitStdout("waiting");
       agent.stop();
-      agent.awaitStderr("asked to stop");
+      agent.awaitStderr("stop requested");
       agent.stop(); // a second signal changes nothing
       openGate();
       Ran ran = agent.end();
@@ -122,7 +122,7 @@ class ProgramTest {
     try (AgentProcess agent = AgentProcess.start(host, "apply-check")) {
       agent.awaitStdout("waiting");
       agent.stop();
-      agent.awaitStderr("asked to stop");
+      agent.awaitStderr("stop requested");
       openGate();
 
       assertEquals(0, agent.end().exit());

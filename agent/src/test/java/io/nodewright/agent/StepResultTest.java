@@ -115,7 +115,7 @@ class StepResultTest {
 
     assertEquals(1, ran.exit());
     assertTrue(
-        ran.errors().getFirst().contains("output cannot be passed on: closed"), ran.stderr());
+        ran.errors().getFirst().contains("output cannot be forwarded: closed"), ran.stderr());
     assertTrue(host.exists(TestHost.COPY + "/done"));
   }
 

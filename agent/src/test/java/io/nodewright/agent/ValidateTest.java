@@ -116,7 +116,7 @@ class ValidateTest {
         ERROR /modes/config/0/returncodes: at least one exit code is needed
         ERROR /: mode "config" has steps but "config-check" has none
         ERROR /: step files not found: none.sh
-        ERROR /modes/apply/0/path: step "a.sh" has no "#!" line and is no program
+        ERROR /modes/apply/0/path: step "a.sh" has no "#!" line and is not a binary
         ERROR /expected_config_files/0: expected config file "../x" leads out of configmaps
         """,
         validate().stdout());
@@ -131,7 +131,7 @@ class ValidateTest {
     assertEquals(
         """
         ERROR /: mode "config" has steps but "config-check" has none
-        ERROR /modes/apply/0/path: step "a.sh" has no "#!" line and is no program
+        ERROR /modes/apply/0/path: step "a.sh" has no "#!" line and is not a binary
         ERROR /expected_config_files/0: expected config file "../x" leads out of configmaps
         """,
         validate().stdout());
@@ -146,7 +146,7 @@ class ValidateTest {
     assertEquals(
         """
         ERROR /modes/apply-check/0: required property "path" is missing
-        ERROR /modes/apply/0/path: step "a.sh" has no "#!" line and is no program
+        ERROR /modes/apply/0/path: step "a.sh" has no "#!" line and is not a binary
         """,
         validate().stdout());
   }
@@ -178,7 +178,7 @@ class ValidateTest {
     assertEquals(1, ran.exit());
     assertEquals(
         """
-        ERROR /modes: the key stands twice, the last one counts
+        ERROR /modes: duplicate key; the last value is used
         WARN /modes/apply/0/path: step "a.sh" is not executable; chmod 755 it in the package
         """,
         ran.stdout());
@@ -195,11 +195,11 @@ class ValidateTest {
         arguments(
             "A103 no key of a configMap",
             anApplyPackage().expects("ok.conf", "sub/x"),
-            "/expected_config_files/1: \"sub/x\" cannot be a key of a configMap"),
+            "/expected_config_files/1: \"sub/x\" is not a valid ConfigMap key"),
         arguments(
             "A103 a beginning that no key of a configMap has",
             anApplyPackage().expects("..data"),
-            "/expected_config_files/0: \"..data\" cannot be a key of a configMap"));
+            "/expected_config_files/0: \"..data\" is not a valid ConfigMap key"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -217,8 +217,8 @@ class ValidateTest {
 
   static Stream<Arguments> files() {
     return Stream.of(
-        arguments("A103 B37 no #! line", "echo x\n", "has no \"#!\" line and is no program"),
-        arguments("A103 B37 empty", "", "has no \"#!\" line and is no program"),
+        arguments("A103 B37 no #! line", "echo x\n", "has no \"#!\" line and is not a binary"),
+        arguments("A103 B37 empty", "", "has no \"#!\" line and is not a binary"),
         arguments("A103 B38 Windows line ends", "#!/bin/sh\r\necho\r\n", "has Windows line ends"));
   }
 
@@ -257,7 +257,7 @@ class ValidateTest {
     assertTrue(
         ran.stdout()
             .contains(
-                "ERROR /: step \"a.sh\\udc00\" cannot be looked up: not a file name in the"
+                "ERROR /: step \"a.sh\\udc00\" cannot be resolved: file name cannot be encoded in the"
                     + " container's locale\n"),
         ran.stdout());
     assertEquals(1, host.run("apply").exit());

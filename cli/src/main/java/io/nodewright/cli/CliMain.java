@@ -1,6 +1,5 @@
 package io.nodewright.cli;
 
-import io.nodewright.cli.cluster.Ahead;
 import io.nodewright.cli.command.PlainVersion;
 import io.nodewright.cli.command.Run;
 import io.nodewright.cli.command.Session;
@@ -13,7 +12,6 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Set;
 
 /// The program `kubectl-nodewright`.
 public final class CliMain {
@@ -23,10 +21,6 @@ public final class CliMain {
 
   private static final String PLUGIN = "kubectl-nodewright";
   private static final String LEGACY = "kubectl-skyhook";
-
-  /// First words of what asks no cluster.
-  private static final Set<String> OFFLINE =
-      Set.of("--help", "-h", "help", "package", "completion");
 
   private static final int BUFFER = 1 << 16;
 
@@ -53,9 +47,7 @@ public final class CliMain {
       console.flush();
       System.exit(0);
     }
-    if (!OFFLINE.contains(words.isEmpty() ? "--help" : words.getFirst())) {
-      Ahead.begin();
-    }
+
     int code;
     try (Session session = new Session(console, System.getenv())) {
       code = new Run(session, shown(called)).exitCode(words);

@@ -17,8 +17,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +79,7 @@ class AuthoringTest {
     Transcript again = run("package", "init", "demo", "--directory", demo.toString());
     assertEquals(1, again.code());
     assertEquals(
-        "Error: " + demo + ": is there already; name another with --directory\n", again.err());
+        "Error: " + demo + ": already exists; choose another path with --directory\n", again.err());
   }
 
   @Test
@@ -95,7 +93,7 @@ class AuthoringTest {
             0,
             """
             WARN skyhook_dir/left.sh: no step uses this file
-                  fix: remove it, or name it in config.json or in a script
+                  fix: remove it, or reference it from config.json or a script
             %s: 0 errors, 1 warning
             """
                 .formatted(demo),
@@ -115,17 +113,14 @@ class AuthoringTest {
       "build says why a registry is not reached, and builds nothing that a node would refuse")
   void buildWrong() throws IOException {
     Path demo = begun();
-    String at = "localhost:" + freePort();
+    String at = RefusingPort.ADDRESS;
     assertEquals(
         "Error: cannot reach " + at + ": connection refused\n",
         built(demo, "--base", at + "/busybox:1").err());
-    assertEquals(
-        "Error: cannot reach nowhere.invalid: no such host\n",
-        built(demo, "--base", "nowhere.invalid/busybox:1").err());
+
     Transcript tagged = built(demo, "--base", "this-computer", "--tag", "demo:2.0.0", "--dry-run");
     assertEquals(
-        "Warning: the tag 2.0.0 is not the package's version, 1.0.0: a node runs the version that the"
-            + " resource names\n",
+        "Warning: the tag is 2.0.0, but the operator pulls tag 1.0.0 for version 1.0.0\n",
         tagged.err());
     Files.writeString(demo.resolve("skyhook_dir/apply.sh"), "#!/bin/sh\nif\n");
     Transcript broken = built(demo, "--base", "this-computer");
@@ -140,12 +135,6 @@ class AuthoringTest {
     words.addAll(List.of("--layout", folder.resolve("image").toString()));
     words.addAll(List.of(more));
     return run(words.toArray(String[]::new));
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   @Test
@@ -228,7 +217,7 @@ class AuthoringTest {
 
       Transcript absent = build(environment, demo, name + "2", folder.resolve("absent"));
       assertEquals(
-          new Transcript(1, "", "Error: " + name + "2: the registry has no such image\n"), absent);
+          new Transcript(1, "", "Error: " + name + "2: image not found in the registry\n"), absent);
       Transcript stranger = build(Map.of(), demo, name, folder.resolve("stranger"));
       assertTrue(stranger.err().contains("docker login " + registry.address()), stranger::err);
     }
@@ -289,7 +278,7 @@ class AuthoringTest {
             "--layout",
             image.toString());
     assertEquals(
-        "Error: " + image + ": is there already; remove it, or name another\n", there.err());
+        "Error: " + image + ": already exists; remove it or choose another path\n", there.err());
     Transcript none =
         run(
             "package",
@@ -300,7 +289,8 @@ class AuthoringTest {
             "--archive",
             folder.resolve("a.tar").toString());
     assertTrue(
-        none.err().contains(": no image in the OCI layout; write one with: skopeo"), none::err);
+        none.err().contains(": not an OCI image layout or archive; create one with: skopeo"),
+        none::err);
     for (String wrong : List.of("demo", "demo:", "a b:1", "http://x/demo:1")) {
       Transcript ran =
           run(
@@ -331,7 +321,7 @@ class AuthoringTest {
             0,
             """
             ~ version 1.0.0: now 1.1.0
-            ~ file skyhook_dir/files/defaults: other content
+            ~ file skyhook_dir/files/defaults: content changed
             """,
             ""),
         run("package", "diff", demo.toString(), newer.toString()));

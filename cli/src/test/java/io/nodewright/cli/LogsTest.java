@@ -20,6 +20,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -217,7 +218,11 @@ class LogsTest {
             new BufferedReader(new StringReader("")));
     try (ApiServer api =
         ApiServer.connect(
-            new Target("", ""), "test", BOUND, cluster.environment(), console::detail)) {
+            new Target(Map.of(), List.of()),
+            "test",
+            BOUND,
+            cluster.environment(),
+            console::detail)) {
       new LogStream(api, console, -1)
           .follow(
               new PackagePods(api, "nodewright", false),

@@ -186,7 +186,7 @@ class ProgramTest {
   void otherMaster() {
     cluster.clean();
     Map<String, String> environment = new HashMap<>(cluster.environment());
-    environment.put("KUBERNETES_MASTER", "https://127.0.0.1:1");
+    environment.put("KUBERNETES_MASTER", "https://" + RefusingPort.ADDRESS);
     Transcript ran = program.run(PLUGIN, environment, "pause", TUNE, "--dry-run");
     assertEquals(0, ran.code(), ran::err);
   }
@@ -198,7 +198,7 @@ class ProgramTest {
     assertEquals("No resources found.\n", named("kubernetes.default.svc").err());
     Transcript other = named("other.example");
     assertEquals(1, other.code());
-    assertTrue(other.err().contains("No subject alternative DNS name matching other.example"));
+    assertTrue(other.err().contains("its certificate is for another name"));
   }
 
   @Test
@@ -280,14 +280,17 @@ class ProgramTest {
         nowhere,
         """
         {"apiVersion":"v1","kind":"Config","current-context":"c","contexts":[{"name":"c","context":
-        {"cluster":"c","user":"u"}}],"clusters":[{"name":"c","cluster":{"server":"https://127.0.0.1:1"}}],
+        {"cluster":"c","user":"u"}}],"clusters":[{"name":"c","cluster":{"server":"https://%s"}}],
         "users":[{"name":"u","user":{"token":"t"}}]}
-        """);
+        """
+            .formatted(RefusingPort.ADDRESS));
     Map<String, String> dead = new HashMap<>(cluster.environment());
     dead.put("KUBECONFIG", nowhere.toString());
     assertOneLine(
         program.run(PLUGIN, dead, "node", "status"),
-        "Error: cannot reach the API server at https://127.0.0.1:1: connection refused\n");
+        "Error: cannot reach the API server at https://"
+            + RefusingPort.ADDRESS
+            + ": connection refused\n");
     assertOneLine(
         program.run(PLUGIN, cluster.environment(), "pause", "kernel-tun", "-y"),
         "Error: nodewright \"kernel-tun\" not found\n");

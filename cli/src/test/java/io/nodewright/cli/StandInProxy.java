@@ -11,6 +11,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import javax.net.ServerSocketFactory;
 
 /// A proxy that speaks SOCKS 5 or HTTP, as it is spoken to, and leads everybody to one server,
 /// whatever is asked for.
@@ -24,9 +26,13 @@ final class StandInProxy implements AutoCloseable {
 
   /// @param server to lead to
   StandInProxy(String server) {
+    this(server, ServerSocketFactory.getDefault());
+  }
+
+  StandInProxy(String server, ServerSocketFactory sockets) {
     try {
       this.server = URI.create(server);
-      door = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+      door = sockets.createServerSocket(0, 0, InetAddress.getLoopbackAddress());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -62,8 +68,18 @@ final class StandInProxy implements AutoCloseable {
       if (first == SOCKS) {
         socks(in, client);
       } else {
-        asked.add((char) first + head(in));
-        client.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+        String head = (char) first + head(in);
+        asked.add(
+            head.lines()
+                .filter(line -> line.matches("(GET|CONNECT|Proxy-Authorization:) .*"))
+                .collect(Collectors.joining("; ")));
+        if (head.startsWith("CONNECT")) {
+          client
+              .getOutputStream()
+              .write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+        } else {
+          onwards.getOutputStream().write(head.getBytes(StandardCharsets.UTF_8));
+        }
       }
       Thread.ofVirtual().start(() -> copy(onwards, client));
       copy(client, onwards);
@@ -87,7 +103,7 @@ final class StandInProxy implements AutoCloseable {
     while (!head.toString().endsWith("\r\n\r\n")) {
       head.append((char) in.read());
     }
-    return head.toString().strip().replaceAll("\r\nHost: [^\r]*", "").replace("\r\n", "; ");
+    return head.toString();
   }
 
   private static void copy(Socket from, Socket to) {

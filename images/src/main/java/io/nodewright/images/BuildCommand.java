@@ -114,11 +114,17 @@ final class BuildCommand implements Callable<Integer> {
         !noStartCache);
   }
 
-  private Foundation foundation(Platform platform, Path keep) {
+  private Foundation foundation(Platform platform, Path keep) throws IOException {
     Path jdk = Path.of(System.getProperty("java.home"));
-    return platform.isHere()
-        ? new Foundation.OfThisComputer(keep, jdk)
-        : new Foundation.OfDebian(platform, mirror, keep, jdk);
+    Foundation foundation = Foundation.of(platform, mirror, keep, jdk);
+    if (platform.isHere() && foundation instanceof Foundation.OfDebian) {
+      spec.commandLine()
+          .getErr()
+          .println(
+              "Note: this JDK cannot link a runtime, so the image gets Debian's Java and no AOT"
+                  + " cache. For faster starts, set JAVA_HOME to Temurin 25.");
+    }
+    return foundation;
   }
 
   /// The commit; empty for sources that differ from it, or come without git.

@@ -5,15 +5,32 @@ import io.nodewright.images.debian.DebianPackage;
 import io.nodewright.images.debian.DebianPackages;
 import io.nodewright.images.debian.DebianRoot;
 import io.nodewright.images.debian.OtherDebian;
+import io.nodewright.images.process.ChildProcess;
 import io.nodewright.images.process.Folders;
 import io.nodewright.images.program.ProgramFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /// What programs stand on in images for one platform: Debian packages and a Java.
 sealed interface Foundation {
+  /// Uses this machine's JDK where possible, and Debian's for other platforms or when `jdk` cannot
+  /// link a runtime from its own modules, as conda-forge's cannot.
+  static Foundation of(Platform platform, String mirror, Path keep, Path jdk) throws IOException {
+    return platform.isHere() && canLink(jdk)
+        ? new OfThisComputer(keep, jdk)
+        : new OfDebian(platform, mirror, keep, jdk);
+  }
+
+  private static boolean canLink(Path jdk) throws IOException {
+    return Files.isDirectory(jdk.resolve("jmods"))
+        || new ChildProcess(List.of(jdk.resolve("bin/jlink").toString(), "--help"))
+            .run()
+            .contains("Linking from run-time image enabled");
+  }
+
   /// What it is for.
   Platform platform();
 

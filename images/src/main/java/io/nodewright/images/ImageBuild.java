@@ -44,7 +44,7 @@ record ImageBuild(Program program, Foundation foundation, BuildSettings settings
     List<PackedLayer> layers = new ArrayList<>(plainLayers(root, work));
     String plain =
         image(work.resolve("plain"), layers, files.entrypoint(false)).manifest().digest();
-    boolean cached = settings.startCache() && foundation.platform().isHere();
+    boolean cached = settings.startCache() && foundation instanceof Foundation.OfThisComputer;
     if (cached) {
       layers.add(new StartCacheLayer(settings.keep(), files, work).of(layers));
     }

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.nodewright.images.process.ChildProcess;
 import io.nodewright.images.program.Program;
+import io.nodewright.images.program.ProgramFiles;
 import io.nodewright.oci.layer.PackedLayer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -43,14 +46,39 @@ class ImageBuildTest {
     for (String expected : List.of("pkg:deb/", "bash", "java-runtime", "jackson-core")) {
       assertTrue(components.contains(expected), expected);
     }
+    assertReadsNonAsciiNames(one);
     assertFalse(Files.exists(folder.resolve("one/work/agent")), "nothing is left of the work");
+  }
+
+  /// Runs the image's entry point with variables that a package may set.
+  private void assertReadsNonAsciiNames(BuiltImage image) throws IOException {
+    Path root = Files.createDirectory(folder.resolve("root"));
+    for (Path layer : image.layout().layerFiles(Platform.here().architecture())) {
+      new ChildProcess(List.of("tar", "-xzf", layer.toString(), "-C", root.toString())).run();
+    }
+    String script =
+        """
+        sample=$(printf 'z\\303\\274rich')
+        cp -r "$1" "$0/$sample"
+        shift
+        exec unshare -rmpfn --root "$0" --mount-proc \
+          env -i LC_ALL=C JAVA_TOOL_OPTIONS=-XX:+UseG1GC "$@" validate "/$sample" --json
+        """;
+    List<String> command =
+        new ArrayList<>(
+            List.of("sh", "-ec", script, root.toString(), PROJECT + "/samples/packages/motd"));
+    command.addAll(new ProgramFiles(Program.AGENT, root).entrypoint(false));
+    assertEquals("[]\n", new ChildProcess(command).run());
   }
 
   private BuiltImage build(String name, String version) throws IOException {
     return new ImageBuild(
             Program.AGENT,
-            new Foundation.OfThisComputer(
-                folder.resolve("keep"), Path.of(System.getProperty("java.home"))),
+            Foundation.of(
+                Platform.here(),
+                "",
+                folder.resolve("keep"),
+                Path.of(System.getProperty("java.home"))),
             new BuildSettings(
                 PROJECT,
                 folder.resolve(name),

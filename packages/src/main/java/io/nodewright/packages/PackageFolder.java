@@ -2,13 +2,15 @@ package io.nodewright.packages;
 
 import io.nodewright.agent.config.ConfigReader;
 import io.nodewright.agent.config.PackageConfig;
+import io.nodewright.agent.json.JsonReader;
 import io.nodewright.agent.report.AgentFailure;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Objects;
 
 /// A package as it lies in a folder, fit to run.
 ///
@@ -16,9 +18,22 @@ import java.util.List;
 /// @param config what that says
 public record PackageFolder(Path folder, PackageConfig config) {
 
-  /// What of the folder is the package, and becomes part of an image (contract 06 §15).
-  public static final List<String> PARTS =
-      List.of("config.json", "skyhook_dir", "root_dir", "configmaps");
+  /// The files that belong to the package.
+  public PackageContents contents() {
+    return new PackageContents(folder);
+  }
+
+  /// The package directory, given that directory or its config.json.
+  public static Path directoryOf(Path path) {
+    return Files.isDirectory(path)
+        ? path
+        : Objects.requireNonNullElse(path.getParent(), Path.of("."));
+  }
+
+  /// The same manifest with the files of another directory.
+  public PackageFolder withFolder(Path other) {
+    return new PackageFolder(other, config);
+  }
 
   /// The package's version.
   public String version() {
@@ -31,22 +46,23 @@ public record PackageFolder(Path folder, PackageConfig config) {
   /// @throws IOException when it is no package that could run; the text says why
   public static PackageFolder read(Path path) throws IOException {
     Path config = Files.isDirectory(path) ? path.resolve("config.json") : path;
-    Path folder = config.resolveSibling(".").normalize();
-    try {
+    Path folder = directoryOf(path);
+    try (InputStream in = Files.newInputStream(config)) {
       return new PackageFolder(
-          folder.toString().isEmpty() ? Path.of(".") : folder,
+          folder,
           ConfigReader.read(
-                  Files.readAllBytes(config),
+                  in.readNBytes(JsonReader.MAX_BYTES + 1),
                   step ->
                       Files.exists(
                           folder.resolve("skyhook_dir").resolve(step), LinkOption.NOFOLLOW_LINKS))
               .config());
     } catch (NoSuchFileException e) {
       throw new IOException(
-          config + ": not there; a new package: kubectl nodewright package init NAME", e);
+          config + ": not found; to create a package, run: kubectl nodewright package init NAME",
+          e);
     } catch (AgentFailure e) {
       throw new IOException(
-          "%s: %s; all that is wrong: kubectl nodewright package validate %s"
+          "%s: %s; for details, run: kubectl nodewright package validate %s"
               .formatted(path, e.getMessage(), path),
           e);
     }

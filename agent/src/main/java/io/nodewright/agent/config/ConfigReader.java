@@ -52,11 +52,11 @@ public final class ConfigReader {
     try {
       document = JsonReader.read(text);
     } catch (JsonFault e) {
-      findings.error("", e.reason());
+      findings.error(FindingCode.INVALID_JSON, "", e.reason());
       return unknown("", findings, List.of());
     }
     if (!(document.value() instanceof Json.Obj object)) {
-      findings.error("", "object expected");
+      findings.error(FindingCode.WRONG_TYPE, "", "object expected", "object");
       return unknown(doesNotFit("v1"), findings, document.doubledKeys());
     }
     return examine(object, files, document.doubledKeys());
@@ -64,7 +64,8 @@ public final class ConfigReader {
 
   /// What to say about a key that stands twice.
   public static Finding doubled(Finding.Level level, String pointer) {
-    return new Finding(level, pointer, "the key stands twice, the last one counts");
+    return new Finding(
+        level, FindingCode.DUPLICATE_KEY, pointer, "duplicate key; the last value is used");
   }
 
   private static Examined examine(Json.Obj document, StepFiles files, List<String> doubledKeys) {
@@ -118,17 +119,19 @@ public final class ConfigReader {
   private static List<SchemaVersion> versions(Json.Obj document, Findings findings) {
     Json version = document.fields().get("schema_version");
     if (version == null) {
-      findings.error("", "schema_version is missing");
+      findings.error(FindingCode.MISSING_FIELD, "", "schema_version is missing", "schema_version");
       return List.of();
     }
     if (!(version instanceof Json.Text(String name))) {
-      findings.error("", "schema_version: text expected");
+      findings.error(FindingCode.SCHEMA_VERSION, "", "schema_version: text expected");
       return List.of();
     }
     Optional<List<SchemaVersion>> known = SchemaVersion.from(name);
     if (known.isEmpty()) {
       findings.error(
-          "", "unknown schema version \"%s\" (known: %s)".formatted(name, SchemaVersion.known()));
+          FindingCode.SCHEMA_VERSION,
+          "",
+          "unknown schema version \"%s\" (known: %s)".formatted(name, SchemaVersion.known()));
     }
     return known.orElse(List.of());
   }

@@ -30,9 +30,10 @@ final class ConfigRules {
 
   private static void someWork(PackageConfig config, Findings findings) {
     if (config.modes().isEmpty()) {
-      findings.error("", "modes: no mode has a step");
+      findings.error(FindingCode.NO_STEPS, "", "modes: no mode has a step");
     } else if (WORK.stream().allMatch(mode -> config.steps(mode).isEmpty())) {
       findings.error(
+          FindingCode.NO_STEPS,
           "",
           "modes: only check modes have steps; one of apply, config, post-interrupt, uninstall,"
               + " upgrade is needed");
@@ -44,10 +45,13 @@ final class ConfigRules {
       String at = JsonPointer.item(JsonPointer.field("/modes", mode.word()), i);
       Step step = steps.get(i);
       if (step.upgradeStep() && !mode.upgrades()) {
-        findings.error(at, "upgrade_step is allowed in upgrade and upgrade-check only");
+        findings.error(
+            FindingCode.MISPLACED_UPGRADE_STEP,
+            at,
+            "upgrade_step is allowed in upgrade and upgrade-check only");
       }
       if (step.upgradeStep() && !step.arguments().isEmpty()) {
-        findings.error(at, "an upgrade step takes no arguments");
+        findings.error(FindingCode.UPGRADE_ARGUMENTS, at, "an upgrade step takes no arguments");
       }
     }
   }
@@ -56,8 +60,10 @@ final class ConfigRules {
     Optional<Mode> check = mode.check();
     if (check.isPresent() && !config.steps(mode).isEmpty() && config.steps(check.get()).isEmpty()) {
       findings.error(
+          FindingCode.MISSING_CHECK_MODE,
           "",
-          "mode \"%s\" has steps but \"%s\" has none".formatted(mode.word(), check.get().word()));
+          "mode \"%s\" has steps but \"%s\" has none".formatted(mode.word(), check.get().word()),
+          mode.word());
     }
   }
 
@@ -70,9 +76,11 @@ final class ConfigRules {
       String wanted = checkPath(step.path());
       if (config.steps(check.get()).stream().noneMatch(s -> s.path().equals(wanted))) {
         findings.warn(
+            FindingCode.MISSING_CHECK,
             "",
             "step \"%s\" has no check \"%s\" in \"%s\""
-                .formatted(step.path(), wanted, check.get().word()));
+                .formatted(step.path(), wanted, check.get().word()),
+            wanted);
       }
     }
   }
@@ -104,15 +112,17 @@ final class ConfigRules {
           missing.add(path);
         }
       } catch (IOException e) {
-        unreadable.add("step \"" + path + "\" cannot be looked up: " + Causes.of(e));
+        unreadable.add("step \"" + path + "\" cannot be resolved: " + Causes.of(e));
       }
     }
     for (String path : outside) {
-      findings.error("", "step path \"" + path + "\" leads out of skyhook_dir");
+      findings.error(
+          FindingCode.STEP_PATH, "", "step path \"" + path + "\" leads out of skyhook_dir");
     }
     if (!missing.isEmpty()) {
-      findings.error("", "step files not found: " + String.join(", ", missing));
+      findings.error(
+          FindingCode.STEP_NOT_FOUND, "", "step files not found: " + String.join(", ", missing));
     }
-    unreadable.forEach(text -> findings.error("", text));
+    unreadable.forEach(text -> findings.error(FindingCode.STEP_UNREADABLE, "", text));
   }
 }

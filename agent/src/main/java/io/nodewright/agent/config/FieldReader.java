@@ -18,12 +18,20 @@ record FieldReader(Json.Obj object, String pointer, Findings findings) {
   void expectFields(List<String> required, List<String> optional) {
     for (String name : required) {
       if (!object.fields().containsKey(name)) {
-        findings.error(pointer, "required property \"" + name + "\" is missing");
+        findings.error(
+            FindingCode.MISSING_FIELD,
+            pointer,
+            "required property \"" + name + "\" is missing",
+            name);
       }
     }
     for (String name : object.fields().keySet()) {
       if (!required.contains(name) && !optional.contains(name)) {
-        findings.warn(JsonPointer.field(pointer, name), "unknown field, ignored");
+        findings.warn(
+            FindingCode.UNKNOWN_FIELD,
+            JsonPointer.field(pointer, name),
+            "unknown field, ignored",
+            name);
       }
     }
   }
@@ -81,7 +89,10 @@ record FieldReader(Json.Obj object, String pointer, Findings findings) {
                 map.put(key, text(item, JsonPointer.field(at, key)));
                 if (key.isEmpty() || key.indexOf('=') >= 0 || key.indexOf('\0') >= 0) {
                   // It would set another variable than it says, a reserved one too (A19).
-                  findings.error(at, "\"" + key + "\" cannot be the name of a variable");
+                  findings.error(
+                      FindingCode.VARIABLE_NAME,
+                      at,
+                      "\"" + key + "\" is not a valid variable name");
                 }
               });
     } else {
@@ -101,17 +112,19 @@ record FieldReader(Json.Obj object, String pointer, Findings findings) {
 
   private void expected(String name, @Nullable Json value, String type) {
     if (value != null) {
-      findings.error(JsonPointer.field(pointer, name), type + " expected");
+      findings.error(
+          FindingCode.WRONG_TYPE, JsonPointer.field(pointer, name), type + " expected", type);
     }
   }
 
   private String text(Json value, String at) {
     if (!(value instanceof Json.Text(String text))) {
-      findings.error(at, "text expected");
+      findings.error(FindingCode.WRONG_TYPE, at, "text expected", "text");
       return "";
     }
     if (text.indexOf('\0') >= 0) {
-      findings.error(at, "holds a NUL character"); // no system call can carry it
+      findings.error(
+          FindingCode.NUL_CHARACTER, at, "contains a NUL character"); // no system call can carry it
     }
     return text;
   }
@@ -126,11 +139,11 @@ record FieldReader(Json.Obj object, String pointer, Findings findings) {
           return number.longValueExact();
         }
       } catch (NumberFormatException e) {
-        findings.error(at, "integer expected");
+        findings.error(FindingCode.WRONG_TYPE, at, "integer expected", "integer");
         return 0;
       }
     }
-    findings.error(at, "integer expected");
+    findings.error(FindingCode.WRONG_TYPE, at, "integer expected", "integer");
     return 0;
   }
 }

@@ -5,7 +5,13 @@ package io.nodewright.agent.config;
 /// @param level whether the package is refused for it
 /// @param pointer where: a JSON pointer, empty for the document
 /// @param text what
-public record Finding(Level level, String pointer, String text) {
+/// @param subject the field, mode, type or step path that the finding is about; may be empty
+public record Finding(Level level, FindingCode code, String pointer, String text, String subject) {
+
+  /// A finding without a subject.
+  public Finding(Level level, FindingCode code, String pointer, String text) {
+    this(level, code, pointer, text, "");
+  }
 
   /// How bad it is.
   public enum Level {

@@ -8,12 +8,20 @@ final class Findings {
 
   private final List<Finding> found = new ArrayList<>();
 
-  void error(String pointer, String text) {
-    found.add(new Finding(Finding.Level.ERROR, pointer, text));
+  void error(FindingCode code, String pointer, String text) {
+    error(code, pointer, text, "");
   }
 
-  void warn(String pointer, String text) {
-    found.add(new Finding(Finding.Level.WARN, pointer, text));
+  void error(FindingCode code, String pointer, String text, String subject) {
+    found.add(new Finding(Finding.Level.ERROR, code, pointer, text, subject));
+  }
+
+  void warn(FindingCode code, String pointer, String text) {
+    warn(code, pointer, text, "");
+  }
+
+  void warn(FindingCode code, String pointer, String text, String subject) {
+    found.add(new Finding(Finding.Level.WARN, code, pointer, text, subject));
   }
 
   List<Finding> all() {

@@ -55,7 +55,10 @@ final class SchemaV1 {
         && !ResourceId.isPathComponent(name)) {
       fields
           .findings()
-          .error("/package_name", "package_name \"" + name + "\" is not a single path component");
+          .error(
+              FindingCode.PACKAGE_NAME,
+              "/package_name",
+              "package_name \"" + name + "\" is not a single path component");
     }
     return name;
   }
@@ -67,8 +70,9 @@ final class SchemaV1 {
       fields
           .findings()
           .error(
+              FindingCode.PACKAGE_VERSION,
               "/package_version",
-              "\"" + version + "\" is not a version of three numbers, e.g. 1.2.3 or 1.2.3-rc.1");
+              "\"" + version + "\" is not a version in SemVer format, such as 1.2.3 or 1.2.3-rc.1");
     }
     return version;
   }
@@ -79,11 +83,12 @@ final class SchemaV1 {
     for (String word : modes.fields().keySet()) {
       Optional<Mode> mode = Mode.of(word);
       if (mode.isEmpty()) {
-        findings.error("/modes", "unknown mode \"" + word + "\"");
+        findings.error(FindingCode.UNKNOWN_MODE, "/modes", "unknown mode \"" + word + "\"", word);
         continue;
       }
       if (mode.get() == Mode.INTERRUPT) {
-        findings.warn("/modes", "steps of mode \"interrupt\" are never run");
+        findings.warn(
+            FindingCode.INTERRUPT_STEPS, "/modes", "steps of mode \"interrupt\" are never run");
       }
       List<Json> items = fields.items(word);
       List<Step> read = new ArrayList<>();
@@ -92,7 +97,7 @@ final class SchemaV1 {
         if (items.get(i) instanceof Json.Obj step) {
           read.add(step(new FieldReader(step, at, findings)));
         } else {
-          findings.error(at, "object expected");
+          findings.error(FindingCode.WRONG_TYPE, at, "object expected", "object");
         }
       }
       steps.put(mode.get(), read);
@@ -126,6 +131,7 @@ final class SchemaV1 {
       fields
           .findings()
           .error(
+              FindingCode.STEP_NAME,
               JsonPointer.field(fields.pointer(), "name"),
               "\"" + name + "\" does not match ^[a-zA-Z0-9_\\-.]+$");
     }
@@ -142,11 +148,13 @@ final class SchemaV1 {
     String at = JsonPointer.field(fields.pointer(), "returncodes");
     List<Long> codes = fields.integers("returncodes");
     if (codes.isEmpty() && fields.object().fields().get("returncodes") instanceof Json.Arr) {
-      fields.findings().error(at, "at least one exit code is needed");
+      fields.findings().error(FindingCode.RETURN_CODES, at, "at least one exit code is needed");
     }
     for (Long code : codes) {
       if (code < 0 || code > 255) {
-        fields.findings().warn(at, code + " can never match: exit codes are 0 to 255");
+        fields
+            .findings()
+            .warn(FindingCode.RETURN_CODES, at, code + " can never match: exit codes are 0 to 255");
       }
     }
     return codes;

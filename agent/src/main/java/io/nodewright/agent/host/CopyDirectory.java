@@ -40,7 +40,7 @@ public record CopyDirectory(HostRoot root, String hostPath) {
       fill(data, nodeFiles);
     } catch (IOException e) {
       throw Phase.PACKAGE_DATA.failure(
-          "COPY \"" + hostPath + "\" cannot be filled: " + Causes.of(e));
+          "COPY \"" + hostPath + "\" cannot be populated: " + Causes.of(e));
     }
   }
 
@@ -71,7 +71,7 @@ public record CopyDirectory(HostRoot root, String hostPath) {
       }
     } catch (IOException e) {
       throw Phase.PACKAGE_DATA.failure(
-          "COPY \"" + hostPath + "\" cannot be looked up: " + Causes.of(e));
+          "COPY \"" + hostPath + "\" cannot be resolved: " + Causes.of(e));
     }
     throw Phase.PACKAGE_DATA.failure("COPY \"" + hostPath + "\" is not a directory");
   }

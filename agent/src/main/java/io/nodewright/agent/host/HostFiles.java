@@ -1,42 +1,60 @@
 package io.nodewright.agent.host;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/// Puts one file of the container or the package in the place of one on the host.
+/// Installs one file on the host.
 final class HostFiles {
 
   private HostFiles() {}
 
-  /// Bytes and permission bits of `source` at `target`: a new file beside it, then renamed, so that
-  /// a reader sees the old or the new one. A target that cannot be renamed over (a mount point, as
-  /// `resolv.conf` of a host that is itself a container) is written in place.
+  /// Gives `target` the content and permission bits of `source`, atomically where possible. An
+  /// existing file keeps its owner and extended attributes, including its ACL and SELinux label.
   static void replace(Path source, Path target, DraftFiles drafts) throws IOException {
-    if (Files.exists(target, LinkOption.NOFOLLOW_LINKS) && Files.isSameFile(source, target)) {
+    Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(source);
+    boolean exists = Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS);
+    if (exists
+        && permissions.equals(Files.getPosixFilePermissions(target))
+        && Files.mismatch(source, target) < 0) {
       return;
     }
-    Path fresh = drafts.beside(target);
-    Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(source);
+    Path draft = drafts.beside(target);
     try {
-      Files.copy(source, fresh, StandardCopyOption.REPLACE_EXISTING);
-      Files.setPosixFilePermissions(fresh, permissions);
-      DraftFiles.sync(fresh); // a host that goes down hard keeps the old file or the new one
+      if (exists) {
+        // Copying is the only JDK operation that reaches attributes outside the user namespace.
+        Files.copy(target, draft, StandardCopyOption.COPY_ATTRIBUTES);
+        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));
+        overwrite(source, draft);
+      } else {
+        Files.copy(source, draft);
+      }
+      Files.setPosixFilePermissions(draft, permissions);
+      DraftFiles.sync(draft);
       try {
-        Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
       } catch (IOException e) {
-        if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
+        if (!exists) {
           throw e;
         }
-        Files.write(target, Files.readAllBytes(source));
+        // A mount point, such as resolv.conf on a containerized node, cannot be renamed over.
         Files.setPosixFilePermissions(target, permissions);
+        overwrite(source, target);
       }
     } finally {
-      Files.deleteIfExists(fresh);
+      Files.deleteIfExists(draft);
+    }
+  }
+
+  private static void overwrite(Path source, Path target) throws IOException {
+    try (OutputStream out = Files.newOutputStream(target)) {
+      Files.copy(source, out);
     }
   }
 }

@@ -145,7 +145,8 @@ public final class HostRoot {
     try {
       return directory.resolve(name);
     } catch (InvalidPathException e) {
-      throw new FileSystemException(name, null, "not a file name in the container's locale");
+      throw new FileSystemException(
+          name, null, "file name cannot be encoded; it must be valid UTF-8, in a UTF-8 locale");
     }
   }
 }

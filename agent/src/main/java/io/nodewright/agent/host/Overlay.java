@@ -129,7 +129,8 @@ public final class Overlay {
 
   private static String text(IOException e) {
     return switch (e) {
-      case NoSuchFileException missing -> "\"" + missing.getFile() + "\" is a link to nothing";
+      case NoSuchFileException missing ->
+          "\"" + missing.getFile() + "\" does not exist (dangling symlink)";
       case FileSystemException file -> "\"" + file.getFile() + "\": " + Causes.of(e);
       default -> Causes.of(e);
     };

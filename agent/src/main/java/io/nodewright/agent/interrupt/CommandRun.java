@@ -69,7 +69,7 @@ record CommandRun(String type, StepContext context, Messages messages) {
             yield "command failed";
           }
           case StepOutcome.NotStarted(String cause) -> cause;
-          case StepOutcome.OutputLost(String cause) -> "output cannot be passed on: " + cause;
+          case StepOutcome.OutputLost(String cause) -> "output cannot be forwarded: " + cause;
         };
     details.add(Detail.of("log", log.hostPath().orElse("none")));
     return AgentFailure.ofInterrupt(type, text, details);

@@ -51,7 +51,7 @@ public sealed interface InterruptRequest {
         services.forEach(service -> commands.add(HostCommand.restartOf(service)));
         yield commands;
       }
-      case RestartAllServices _ -> List.of(HostCommand.of("service", "procps", "force-reload"));
+      case RestartAllServices _ -> List.of(SysctlReload.DEBIAN);
       case NoOp _, ScriptInterrupt _ -> List.of();
     };
   }

@@ -34,8 +34,11 @@ public record InterruptRun(
     switch (request) {
       case InterruptRequest.NodeRestart _ ->
           new Reboot(markers, commands, logs, messages, stop).run();
-      case InterruptRequest.ServiceRestart _, InterruptRequest.RestartAllServices _ ->
-          inOrder(request.commands(), commands);
+      case InterruptRequest.ServiceRestart _ -> inOrder(request.commands(), commands);
+      case InterruptRequest.RestartAllServices _ -> {
+        String searchPath = context.stepEnvironment().getOrDefault("PATH", "");
+        inOrder(List.of(SysctlReload.on(context.root(), searchPath)), commands);
+      }
       case InterruptRequest.NoOp _ -> {
         if (markers.complete()) {
           messages.info(DONE_BEFORE);

@@ -74,7 +74,8 @@ record Reboot(
     switch (outcome) {
       case StepOutcome.Killed(int signal) when signal == SignalName.SIGTERM ->
           messages.info(
-              "the shutdown has begun: it ended the command", Detail.of("command", "reboot"));
+              "host shutdown has started and terminated the command",
+              Detail.of("command", "reboot"));
       case StepOutcome.Exited(int code) when code == 0 -> awaitShutdown();
       case StepOutcome.Exited _,
           StepOutcome.Killed _,
@@ -87,7 +88,7 @@ record Reboot(
   /// Ends by the shutdown's own signal, or fails: an accepted request is no reboot.
   private void awaitShutdown() throws AgentFailure {
     if (stop.raisedWithin(SHUTDOWN)) {
-      throw commands.failure("reboot was accepted; stopped by a signal while the host goes down");
+      throw commands.failure("reboot was accepted; stopped by a signal during host shutdown");
     }
     throw commands.failure(
         "reboot was accepted, but the host is still up after %d s".formatted(SHUTDOWN.toSeconds()));

@@ -55,11 +55,11 @@ public final class JsonReader {
   private JsonDocument document() throws JsonFault {
     JsonToken first = parser.nextToken();
     if (first == null) {
-      throw faultHere("the text is empty");
+      throw faultHere("the input is empty");
     }
     Json value = value(first, "", 0);
     if (parser.nextToken() != null) {
-      throw faultHere("something stands behind the value");
+      throw faultHere("unexpected content after the value");
     }
     return new JsonDocument(value, doubledKeys);
   }

@@ -103,7 +103,7 @@ public final class History {
     String name = file.substring(file.indexOf('/') + 1) + ".backup";
     state.rename(file, name);
     messages.error(
-        "history: not a version history, moved aside and begun anew",
+        "history: invalid history file; backed it up and started a new one",
         Detail.of("file", state.shown(file)),
         Detail.of("backup", name));
     return Ledger.EMPTY;

@@ -18,6 +18,8 @@ public final class ContainerEnvironment {
 
   private static final String OWN = "NODEWRIGHT_AGENT_OWN_ENV";
   private static final String ROOT_MODE = "NODEWRIGHT_AGENT_ROOT_MODE";
+  private static final String LAUNCHED = "NODEWRIGHT_AGENT_LAUNCHED";
+  private static final String SAVED = "NODEWRIGHT_AGENT_SAVED_";
   private static final String PATH = "PATH";
   private static final String PLAIN_PATH =
       "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -33,6 +35,23 @@ public final class ContainerEnvironment {
           "LD_LIBRARY_PATH");
 
   private ContainerEnvironment() {}
+
+  /// The environment as it was before `agent-launcher.sh` adapted it for the JVM.
+  public static Map<String, String> restore(Map<String, String> environment) {
+    Map<String, String> restored = new LinkedHashMap<>(environment);
+    if (restored.remove(LAUNCHED) != null) {
+      restored.remove("LC_ALL");
+      restored.putIfAbsent(OWN, ""); // the image sets no runtime variables of its own
+      environment.forEach(
+          (name, value) -> {
+            if (name.startsWith(SAVED)) {
+              restored.remove(name);
+              restored.put(name.substring(SAVED.length()), value);
+            }
+          });
+    }
+    return restored;
+  }
 
   /// What steps may see of the environment.
   ///

@@ -3,10 +3,12 @@ package io.nodewright.agent.step;
 import io.nodewright.agent.host.HostRoot;
 import io.nodewright.agent.process.ErrorNumber;
 import io.nodewright.agent.process.Start;
+import io.nodewright.agent.report.ByteOrderMark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
@@ -16,6 +18,10 @@ final class ExecutionFault {
 
   private static final int HEAD = 256;
   private static final String ELF = "\u007fELF";
+
+  private static final String NOEXEC =
+      " (its file system is mounted noexec; set the chart value copyDirRoot to a host directory"
+          + " that allows execution)";
 
   private ExecutionFault() {}
 
@@ -38,11 +44,17 @@ final class ExecutionFault {
     boolean program = head.startsWith(ELF);
     return switch (number) {
       case ErrorNumber.ENOEXEC ->
-          program ? "exec format error" : "no \"#!\" line and not a program for this machine";
+          program
+              ? "exec format error"
+              : "no \"#!\" line and not a program for this machine"
+                  + ByteOrderMark.describe(head).map(mark -> " (the file " + mark + ")").orElse("");
+      // The execute bits are already set, so only the mount can make access(2) fail.
+      case ErrorNumber.EACCES ->
+          ErrorNumber.text(number) + (Files.isExecutable(file) ? "" : NOEXEC);
       case ErrorNumber.ENOENT ->
           script
               ? interpreter(head, place, root)
-              : "its program loader was not found " + place.place();
+              : "its dynamic loader was not found " + place.place();
       default -> ErrorNumber.text(number);
     };
   }
@@ -59,9 +71,12 @@ final class ExecutionFault {
     while (to < line.length() && !isBlank(line.charAt(to))) {
       to++;
     }
-    String name = line.substring(from, to);
+    String name =
+        new String(
+            line.substring(from, to).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     if (exists(name, place, root)) {
-      return ErrorNumber.text(ErrorNumber.ENOENT) + " (the interpreter is a script without one)";
+      return ErrorNumber.text(ErrorNumber.ENOENT)
+          + " (the interpreter's own interpreter or loader is missing)";
     }
     return "interpreter \"%s\" not found %s%s"
         .formatted(name, place.place(), windows ? " (file has Windows line ends)" : "");
@@ -72,7 +87,7 @@ final class ExecutionFault {
       return place.prefix().isEmpty()
           ? Files.exists(root.resolve(interpreter))
           : Files.exists(Path.of(interpreter));
-    } catch (IOException e) {
+    } catch (IOException | InvalidPathException e) {
       return false;
     }
   }

@@ -82,7 +82,7 @@ public record PackageRun(
         case RUN -> runAndMark(step, single);
         case RUN_AGAIN -> {
           messages.warn(
-              "step \"%s\" has a completion marker; it runs again because of %s"
+              "step \"%s\" has a completion marker; running it again because of %s"
                   .formatted(step.path(), AgentSettings.ALWAYS_RUN));
           runAndMark(step, single);
         }

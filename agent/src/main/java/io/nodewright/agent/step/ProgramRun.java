@@ -49,7 +49,7 @@ public record ProgramRun(StepContext context, Messages messages) {
       case Followed.Capture.Whole _ -> {}
       case Followed.Capture.HeldOpen _ ->
           messages.warn(
-              "a process that the %s left behind holds its output, no longer captured"
+              "a background process of the %s holds its output open; no longer capturing it"
                   .formatted(subject.key()),
               subject);
       case Followed.Capture.Lost(String cause) -> {

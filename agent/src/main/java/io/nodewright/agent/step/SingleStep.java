@@ -99,7 +99,7 @@ record SingleStep(Mode mode, StepRun stepRun, StepLogs logs, Messages messages) 
             yield "step failed";
           }
           case StepOutcome.NotStarted(String cause) -> cause;
-          case StepOutcome.OutputLost(String cause) -> "output cannot be passed on: " + cause;
+          case StepOutcome.OutputLost(String cause) -> "output cannot be forwarded: " + cause;
         };
     details.add(Detail.of("accepted", step.acceptedCodes()));
     details.add(Detail.of("log", log.hostPath().orElse("none")));

@@ -54,7 +54,7 @@ public record StepFile(String hostPath, Path file, Path copy) {
         throw new Unfit("step " + name + " leads outside the package directory");
       }
     } catch (IOException e) {
-      throw new Unfit("step " + name + " cannot be looked up: " + Causes.of(e));
+      throw new Unfit("step " + name + " cannot be resolved: " + Causes.of(e));
     }
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new Unfit("step files not found: " + step.path()); // gone since the config was read

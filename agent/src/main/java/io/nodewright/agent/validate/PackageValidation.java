@@ -3,6 +3,7 @@ package io.nodewright.agent.validate;
 import io.nodewright.agent.config.ConfigReader;
 import io.nodewright.agent.config.Examined;
 import io.nodewright.agent.config.Finding;
+import io.nodewright.agent.config.FindingCode;
 import io.nodewright.agent.config.LocalPath;
 import io.nodewright.agent.config.NamedFiles.Named;
 import io.nodewright.agent.config.StepFiles;
@@ -42,12 +43,18 @@ public final class PackageValidation {
     return List.copyOf(validation.findings);
   }
 
+  /// Whether Kubernetes accepts `name` as a key of a ConfigMap.
+  public static boolean isConfigMapKey(String name) {
+    return CONFIG_MAP_KEY.matcher(name).matches() && !name.equals(".") && !name.startsWith("..");
+  }
+
   private void look(Path config) {
     byte[] text;
     try {
       text = BoundedRead.of(config.toRealPath());
     } catch (IOException e) {
-      error("", "\"" + config + "\" cannot be read: " + Causes.of(e));
+      error(
+          FindingCode.CONFIG_UNREADABLE, "", "\"" + config + "\" cannot be read: " + Causes.of(e));
       return;
     }
     StepFiles files =
@@ -68,11 +75,11 @@ public final class PackageValidation {
 
   /// Each file once, at the first step that names it. That one is missing was found by the rules.
   private void stepFiles(List<Named> steps, StepFiles files) {
-    StepFileCheck check = new StepFileCheck(directory, findings);
+
     Set<String> seen = new HashSet<>();
     for (Named step : steps) {
       if (seen.add(step.name()) && isThere(step.name(), files)) {
-        check.look(step.name(), step.pointer());
+        new StepFileCheck(directory, step.name(), step.pointer(), findings).check();
       }
     }
   }
@@ -90,22 +97,24 @@ public final class PackageValidation {
       String name = each.name();
       String at = each.pointer();
       if (!LocalPath.isLocal(name)) {
-        error(at, "expected config file \"" + name + "\" leads out of configmaps");
-      } else if (!CONFIG_MAP_KEY.matcher(name).matches()
-          || name.equals(".")
-          || name.startsWith("..")) {
+        error(
+            FindingCode.CONFIG_KEY,
+            at,
+            "expected config file \"" + name + "\" leads out of configmaps");
+      } else if (!isConfigMapKey(name)) {
         findings.add(
             new Finding(
                 Finding.Level.WARN,
+                FindingCode.CONFIG_KEY,
                 at,
-                ("\"%s\" cannot be a key of a configMap (letters, digits, \"-\", \"_\" and \".\";"
-                        + " neither \".\" nor a beginning of \"..\")")
+                ("\"%s\" is not a valid ConfigMap key (letters, digits, \"-\", \"_\" and \".\";"
+                        + " must not be \".\" or start with \"..\")")
                     .formatted(name)));
       }
     }
   }
 
-  private void error(String pointer, String text) {
-    findings.add(new Finding(Finding.Level.ERROR, pointer, text));
+  private void error(FindingCode code, String pointer, String text) {
+    findings.add(new Finding(Finding.Level.ERROR, code, pointer, text));
   }
 }

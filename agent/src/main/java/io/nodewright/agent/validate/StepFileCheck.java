@@ -1,7 +1,9 @@
 package io.nodewright.agent.validate;
 
 import io.nodewright.agent.config.Finding;
+import io.nodewright.agent.config.FindingCode;
 import io.nodewright.agent.host.HostRoot;
+import io.nodewright.agent.report.ByteOrderMark;
 import io.nodewright.agent.report.Causes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,53 +12,41 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 
-/// Looks at one step's program in the package: whether a host could run it (06 B35 to B38).
+/// Checks that a host could execute one step.
 ///
-/// @param directory the package's
-/// @param findings takes what is found
-record StepFileCheck(Path directory, List<Finding> findings) {
+/// @param directory the package directory
+/// @param path the step's path below `skyhook_dir`
+/// @param pointer where config.json names the step
+/// @param findings receives the findings
+record StepFileCheck(Path directory, String path, String pointer, List<Finding> findings) {
 
   private static final int HEAD = 256;
   private static final String ELF = "\u007fELF";
-  private static final Set<PosixFilePermission> EXECUTE =
-      Set.of(
-          PosixFilePermission.OWNER_EXECUTE,
-          PosixFilePermission.GROUP_EXECUTE,
-          PosixFilePermission.OTHERS_EXECUTE);
 
-  /// @param path the step's, relative and inside `skyhook_dir`
-  /// @param pointer where config.json names it
-  void look(String path, String pointer) {
-    String name = "step \"" + path + "\"";
+  void check() {
     try {
       Path file = HostRoot.child(directory, "skyhook_dir/" + path).toRealPath();
       if (!file.startsWith(directory.toRealPath())) {
-        error(pointer, name + " leads outside the package directory");
+        error(FindingCode.STEP_NOT_A_FILE, "leads outside the package directory");
       } else if (!Files.isRegularFile(file)) {
-        error(pointer, name + " is not a regular file");
+        error(FindingCode.STEP_NOT_A_FILE, "is not a regular file");
       } else {
-        executeBits(file, name, pointer);
-        firstLine(file, name, pointer);
+        if (!Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE)) {
+          add(
+              Finding.Level.WARN,
+              FindingCode.NOT_EXECUTABLE,
+              "is not executable; chmod 755 it in the package");
+        }
+        checkFirstLine(file);
       }
     } catch (IOException e) {
-      error(pointer, name + " cannot be read: " + Causes.of(e));
+      error(FindingCode.STEP_UNREADABLE, "cannot be read: " + Causes.of(e));
     }
   }
 
-  /// The agent sets missing ones, but on a host that is mounted read-only it cannot (06 B41).
-  private void executeBits(Path file, String name, String pointer) throws IOException {
-    if (!Files.getPosixFilePermissions(file).containsAll(EXECUTE)) {
-      findings.add(
-          new Finding(
-              Finding.Level.WARN,
-              pointer,
-              name + " is not executable; chmod 755 it in the package"));
-    }
-  }
-
-  private void firstLine(Path file, String name, String pointer) throws IOException {
+  private void checkFirstLine(Path file) throws IOException {
     String head;
     try (InputStream in = Files.newInputStream(file)) {
       head = new String(in.readNBytes(HEAD), StandardCharsets.ISO_8859_1);
@@ -64,17 +54,22 @@ record StepFileCheck(Path directory, List<Finding> findings) {
     if (head.startsWith(ELF)) {
       return;
     }
-    if (!head.startsWith("#!")) {
-      error(pointer, name + " has no \"#!\" line and is no program");
-      return;
-    }
-    int end = head.indexOf('\n');
-    if ((end < 0 ? head : head.substring(0, end)).endsWith("\r")) {
-      error(pointer, name + " has Windows line ends: its interpreter will not be found");
+    Optional<String> mark = ByteOrderMark.describe(head);
+    if (mark.isPresent()) {
+      error(FindingCode.BYTE_ORDER_MARK, mark.get());
+    } else if (!head.startsWith("#!")) {
+      error(FindingCode.MISSING_SHEBANG, "has no \"#!\" line and is not a binary");
+    } else if (head.split("\n", 2)[0].endsWith("\r")) {
+      error(
+          FindingCode.LINE_ENDINGS, "has Windows line ends, so its interpreter will not be found");
     }
   }
 
-  private void error(String pointer, String text) {
-    findings.add(new Finding(Finding.Level.ERROR, pointer, text));
+  private void error(FindingCode code, String problem) {
+    add(Finding.Level.ERROR, code, problem);
+  }
+
+  private void add(Finding.Level level, FindingCode code, String problem) {
+    findings.add(new Finding(level, code, pointer, "step \"" + path + "\" " + problem, path));
   }
 }

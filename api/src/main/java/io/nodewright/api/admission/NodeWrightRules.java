@@ -34,7 +34,8 @@ public final class NodeWrightRules {
           new DependencyRules(),
           DurationRules::graces,
           ResourceNameRules::policyExists,
-          ResourceNameRules::fitsIntoKeys);
+          ResourceNameRules::fitsIntoKeys,
+          new ConfigSizeRule());
 
   /// 01 §6.4, in the order of its table.
   private static final List<NodeWrightRule> OF_THE_CHANGE =
@@ -70,6 +71,8 @@ public final class NodeWrightRules {
     return new Review(
         "validating NodeWright \"%s\": ".formatted(write.name()),
         violations,
-        NodeWrightWarnings.of(write));
+        Stream.concat(
+                NodeWrightWarnings.of(write).stream(), SwitchWarnings.of(write.metadata()).stream())
+            .toList());
   }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.api.admission;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
@@ -88,6 +89,10 @@ final class NodeWrightWrite {
   /// What is known beside the object.
   Surroundings around() {
     return around;
+  }
+
+  ObjectMeta metadata() {
+    return after.getMetadata();
   }
 
   private static SortedMap<String, PackageDefinition> present(NodeWrightSpec spec) {

@@ -4,10 +4,8 @@ import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.oci.image.ImageLayout;
-import io.nodewright.oci.registry.DockerConfig;
-import io.nodewright.oci.registry.Pull;
 import io.nodewright.packages.PackageFolder;
-import io.nodewright.packages.image.BaseImage;
+import io.nodewright.packages.image.BaseLayers;
 import io.nodewright.packages.image.PackageImage;
 import io.nodewright.packages.lint.Issue;
 import io.nodewright.packages.lint.Lint;
@@ -18,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ObjectNode;
@@ -44,19 +43,7 @@ public final class BuildCommand implements Callable<Integer> {
 
   private final Desk desk;
 
-  @Option(
-      names = "--base",
-      paramLabel = "<image>",
-      description = {
-        "An image with a shell: an OCI layout or archive, or REGISTRY/NAME with a tag or digest;",
-        "or this-computer, for this computer's sh, mkdir, cp."
-      })
-  private String base = "";
-
-  @Option(
-      names = "--plain-http",
-      description = "Speak to the base's registry without TLS; for localhost that is so anyway.")
-  private boolean plain;
+  @Mixin private final ImageFlags image = new ImageFlags();
 
   @Option(names = "--layout", paramLabel = "<folder>", description = "Write an OCI image layout.")
   private String layout = "";
@@ -84,7 +71,7 @@ public final class BuildCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String folder = Desk.exactly(arguments, 1).getFirst();
-    if (base.isEmpty()) {
+    if (!image.given()) {
       throw new UsageFailure(
           "no --base: name an image with a shell, in the OCI layout, an archive or a registry, or"
               + " this-computer");
@@ -92,46 +79,42 @@ public final class BuildCommand implements Callable<Integer> {
     if (layout.isEmpty() == archive.isEmpty()) {
       throw new UsageFailure("expected one of --layout and --archive");
     }
-    try {
-      PackageFolder source = PackageFolder.read(Path.of(folder));
-      refuseBroken(folder);
-      ImageName named = ImageName.parse(tag.isEmpty() ? PackageImage.nameOf(source) : tag);
-      String version = PackageImage.tagOf(source);
-      if (!named.tag().equals(version)) {
-        desk.console()
-            .warning(
-                "the tag %s is not the package's version, %s: a node runs the version that the resource names"
-                    .formatted(named.tag(), version));
-      }
-      String name = named.text();
-      WorkFolder work = WorkFolder.make("");
-      try {
-        tell(name, built(new PackageImage(source, base(), name), work.path()));
-      } finally {
-        work.remove();
-      }
+    try (WorkFolder work = WorkFolder.make("")) {
+      BaseLayers base = image.fetch(desk, work.path());
+      Path merged = base.merge(Path.of(folder), work.path());
+      refuseBroken(folder, merged);
+      PackageFolder source =
+          PackageFolder.read(merged).withFolder(PackageFolder.directoryOf(Path.of(folder)));
+      String name = imageName(source);
+      source.contents().notes().forEach(desk.console()::note);
+      tell(name, built(new PackageImage(source, base, name), work.path()));
     } catch (IOException e) {
       throw Desk.failure(e);
     }
     return 0;
   }
 
-  /// What a node would refuse is not worth an image.
-  private static void refuseBroken(String folder) throws IOException {
-    List<Issue> errors =
-        Lint.of(Path.of(folder)).stream()
-            .filter(issue -> issue.level() == Issue.Level.ERROR)
-            .toList();
-    if (!errors.isEmpty()) {
-      throw new Failure(
-          "%s: %s; all that is wrong: kubectl nodewright package validate %s"
-              .formatted(folder, errors.getFirst().line(), folder));
+  private String imageName(PackageFolder source) {
+    ImageName named = ImageName.parse(tag.isEmpty() ? PackageImage.nameOf(source) : tag);
+    String expected = PackageImage.tagOf(source);
+    if (!named.tag().equals(expected)) {
+      desk.console()
+          .warning(
+              "the tag is %s, but the operator pulls tag %s for version %s"
+                  .formatted(named.tag(), expected, source.version()));
     }
+    return named.text();
   }
 
-  private BaseImage base() throws IOException {
-    DockerConfig config = DockerConfig.of(desk.environment());
-    return BaseImage.parse(base, image -> new Pull(image, plain, config.credentials(image.host())));
+  /// What a node would refuse is not worth an image.
+  private static void refuseBroken(String folder, Path merged) throws IOException {
+    List<Issue> errors =
+        Lint.of(merged).stream().filter(issue -> issue.level() == Issue.Level.ERROR).toList();
+    if (!errors.isEmpty()) {
+      throw new Failure(
+          "%s: %s; for details, run: kubectl nodewright package validate %s"
+              .formatted(folder, errors.getFirst().line(), folder));
+    }
   }
 
   private ImageLayout built(PackageImage image, Path work) throws IOException {

@@ -6,8 +6,11 @@ import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.Format;
 import io.nodewright.cli.console.UsageFailure;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -49,10 +52,14 @@ public record Desk(
   }
 
   /// One line about what went wrong with files.
-  static Failure failure(IOException e) {
+  public static Failure failure(IOException e) {
     String text = String.valueOf(e.getMessage());
     return switch (e) {
-      case NoSuchFileException missing -> new Failure(missing.getFile() + ": not there");
+      case NoSuchFileException missing ->
+          new Failure(missing.getFile() + ": no such file or directory");
+      case AccessDeniedException denied -> new Failure(denied.getFile() + ": permission denied");
+      case NotDirectoryException file -> new Failure(file.getFile() + ": not a directory");
+      case FileAlreadyExistsException file -> new Failure(file.getFile() + ": already exists");
       case FileSystemException file when file.getReason() == null ->
           new Failure(file.getFile() + ": " + e.getClass().getSimpleName());
       default -> new Failure(text.replace('\n', ' '));

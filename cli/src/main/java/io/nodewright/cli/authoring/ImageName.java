@@ -12,7 +12,7 @@ record ImageName(String repository, String tag) {
 
   private static final Pattern FORM =
       Pattern.compile(
-          "(?<repository>[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*)"
+          "(?<repository>[A-Za-z0-9][A-Za-z0-9._-]*(:[0-9]+)?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*)"
               + ":(?<tag>[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})");
 
   /// Reads `REGISTRY/PATH/NAME:TAG`, or without a registry.

@@ -2,6 +2,7 @@ package io.nodewright.cli.authoring;
 
 import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.image.ImageSource;
 import io.nodewright.oci.registry.DockerConfig;
@@ -9,9 +10,12 @@ import io.nodewright.oci.registry.Push;
 import io.nodewright.oci.registry.Registry;
 import io.nodewright.packages.trial.WorkFolder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,12 +29,12 @@ import tools.jackson.databind.node.ObjectNode;
       "Push a built image to a registry, with the credentials of ~/.docker/config.json (docker login,",
       "or podman login --authfile). What the registry has already is not sent again."
     },
-    customSynopsis = "${ROOT-COMMAND-NAME} package push <layout or archive> <name:tag> [flags]",
+    customSynopsis = "${ROOT-COMMAND-NAME} package push <layout or archive…> <name:tag> [flags]",
     footer = {
       "",
       "Examples:",
       "  kubectl nodewright package push image registry.example/team/kernel-tune:1.0.0",
-      "  kubectl nodewright package push kernel-tune.tar localhost:5000/kernel-tune:1.0.0"
+      "  kubectl nodewright package push amd64.tar arm64.tar localhost:5000/kernel-tune:1.0.0"
     })
 public final class PushCommand implements Callable<Integer> {
 
@@ -51,16 +55,13 @@ public final class PushCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<String> both = Desk.exactly(arguments, 2);
-    ImageName as = ImageName.parse(both.getLast());
-    try {
+    if (arguments.size() < 2) {
+      throw new UsageFailure("accepts at least 2 argument(s), received " + arguments.size());
+    }
+    ImageName as = ImageName.parse(arguments.getLast());
+    try (WorkFolder work = WorkFolder.make("")) {
       Registry registry = Registry.parse(as.registry(), plain);
-      WorkFolder work = WorkFolder.make("");
-      try {
-        push(new ImageSource(Path.of(both.getFirst())).layout(work.path()), registry, as);
-      } finally {
-        work.remove();
-      }
+      push(images(work.path()), registry, as);
     } catch (IOException e) {
       throw Desk.failure(e);
     } catch (IllegalArgumentException e) {
@@ -69,9 +70,23 @@ public final class PushCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void push(ImageLayout image, Registry registry, ImageName as) throws IOException {
+  private List<ImageLayout> images(Path work) throws IOException {
+    Map<String, ImageLayout> byArchitecture = new TreeMap<>();
+    for (String source : arguments.subList(0, arguments.size() - 1)) {
+      ImageLayout image =
+          new ImageSource(Path.of(source)).layout(Files.createTempDirectory(work, "image"));
+      if (byArchitecture.put(image.architecture(), image) != null) {
+        throw new Failure(
+            "%s: a second image for linux/%s; pass one per platform"
+                .formatted(source, image.architecture()));
+      }
+    }
+    return List.copyOf(byArchitecture.values());
+  }
+
+  private void push(List<ImageLayout> images, Registry registry, ImageName as) throws IOException {
     boolean dry = desk.dryRun().getAsBoolean();
-    String digest = image.manifest().digest();
+    String digest = Push.digest(images);
     int uploads = 0;
     if (!dry) {
       Push push =
@@ -79,7 +94,7 @@ public final class PushCommand implements Callable<Integer> {
               registry,
               as.name(),
               DockerConfig.of(desk.environment()).credentials(registry.host()));
-      digest = push.images(List.of(image), as.tag());
+      digest = push.images(images, as.tag());
       uploads = push.uploads();
     }
     if (desk.format().get().document()) {

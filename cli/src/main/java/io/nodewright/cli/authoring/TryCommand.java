@@ -43,6 +43,7 @@ public final class TryCommand implements Callable<Integer> {
 
   private final Desk desk;
   @Mixin private final TryFlags flags = new TryFlags();
+  @Mixin private final ImageFlags image = new ImageFlags();
 
   @Option(names = "--keep", description = "Leave the host's folder behind, and say where it is.")
   private boolean keep;
@@ -67,8 +68,10 @@ public final class TryCommand implements Callable<Integer> {
     boolean document = desk.format().get().document();
     List<StageOutcome> outcomes = new ArrayList<>();
     boolean good;
-    try {
-      TrialPlan plan = flags.plan(PackageFolder.read(Path.of(folder)));
+    try (WorkFolder scratch = WorkFolder.make(work)) {
+      TrialPlan plan =
+          flags.plan(
+              Path.of(folder), path -> PackageFolder.read(image.merge(desk, path, scratch.path())));
       Trial trial =
           new Trial(
               plan,

@@ -4,6 +4,10 @@ import io.nodewright.packages.PackageFolder;
 import io.nodewright.packages.skeleton.SkeletonInterrupt;
 import io.nodewright.packages.trial.TrialPlan;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +22,7 @@ import picocli.CommandLine.Option;
 /// What a package is tried with, as flags.
 final class TryFlags {
 
+  private static final int CONFIG_MAP_BYTES = 1 << 20;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final Set<String> STAGES =
       new TreeSet<>(
@@ -76,9 +81,21 @@ final class TryFlags {
       description = "Only these stages, in their order.")
   private List<String> stages = new ArrayList<>();
 
+  @Option(
+      names = "--seed",
+      paramLabel = "<folder>",
+      description = "Copy this directory's files to the trial host's / first; repeatable.")
+  private List<Path> seeds = new ArrayList<>();
+
+  /// Loads the package in a directory.
+  interface Loader {
+    PackageFolder load(Path folder) throws IOException;
+  }
+
   /// @throws IllegalArgumentException naming a flag's value that will not do
   /// @throws IOException when a file cannot be read
-  TrialPlan plan(PackageFolder tried) throws IOException {
+  TrialPlan plan(Path folder, Loader loader) throws IOException {
+    PackageFolder tried = loader.load(folder);
     for (String stage : stages) {
       if (!STAGES.contains(stage)) {
         throw new IllegalArgumentException(
@@ -100,21 +117,22 @@ final class TryFlags {
     }
     return new TrialPlan(
         tried,
-        before(tried),
+        before(tried, loader),
         first,
         changed,
         pairs("--label", labels),
         pairs("--env", environment),
         SkeletonInterrupt.parse(interrupt).wire(),
         new TreeSet<>(stages),
-        PATIENCE);
+        PATIENCE,
+        seeds);
   }
 
-  private List<PackageFolder> before(PackageFolder tried) throws IOException {
+  private List<PackageFolder> before(PackageFolder tried, Loader loader) throws IOException {
     if (older.isEmpty()) {
       return List.of();
     }
-    PackageFolder before = PackageFolder.read(Path.of(older));
+    PackageFolder before = loader.load(Path.of(older));
     if (before.version().equals(tried.version())) {
       throw new IllegalArgumentException(
           "invalid --upgrade-from \"%s\": has the same version, %s, and a node would not upgrade"
@@ -129,8 +147,8 @@ final class TryFlags {
     for (String file : files) {
       int equals = file.indexOf('=');
       Path path = Path.of(file.substring(equals + 1));
-      String key = equals < 0 ? path.getFileName().toString() : file.substring(0, equals);
-      keys.put(key, Files.readString(path));
+      String key = equals < 0 ? String.valueOf(path.getFileName()) : file.substring(0, equals);
+      keys.put(key, value(path));
     }
     return keys;
   }
@@ -146,5 +164,20 @@ final class TryFlags {
       pairs.put(text.substring(0, equals), text.substring(equals + 1));
     }
     return pairs;
+  }
+
+  private static String value(Path file) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw new IOException(file + ": is a directory");
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(CONFIG_MAP_BYTES + 1);
+      if (bytes.length > CONFIG_MAP_BYTES) {
+        throw new IOException(file + ": exceeds the 1 MiB limit of a ConfigMap");
+      }
+      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException e) {
+      throw new IOException(file + ": not valid UTF-8, which configMap values must be", e);
+    }
   }
 }

@@ -4,12 +4,14 @@ import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Told;
 import io.nodewright.packages.lint.Issue;
 import io.nodewright.packages.lint.Lint;
+import io.nodewright.packages.trial.WorkFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
@@ -38,6 +40,8 @@ public final class ValidateCommand implements Callable<Integer> {
   @Option(names = "--strict", description = "Warnings count as errors.")
   private boolean strict;
 
+  @Mixin private final ImageFlags image = new ImageFlags();
+
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
@@ -50,8 +54,8 @@ public final class ValidateCommand implements Callable<Integer> {
   public Integer call() {
     String folder = Desk.exactly(arguments, 1).getFirst();
     List<Issue> issues;
-    try {
-      issues = Lint.of(Path.of(folder));
+    try (WorkFolder work = WorkFolder.make("")) {
+      issues = Lint.of(image.merge(desk, Path.of(folder), work.path()));
     } catch (IOException e) {
       throw Desk.failure(e);
     }
@@ -93,6 +97,7 @@ public final class ValidateCommand implements Callable<Integer> {
     for (Issue issue : issues) {
       ObjectNode one = all.addObject();
       one.put("level", issue.level().name());
+      one.put("code", issue.code());
       one.put("file", issue.file());
       one.put("place", issue.place());
       one.put("problem", issue.problem());

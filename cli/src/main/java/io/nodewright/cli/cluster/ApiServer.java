@@ -8,9 +8,7 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.nodewright.cli.console.Failure;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -23,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.zip.GZIPInputStream;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -40,9 +38,8 @@ public final class ApiServer implements AutoCloseable {
   private static final String METADATA =
       "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 
-  private static final String ACCEPTED = "Accept-Encoding";
-  private static final String GZIP = "gzip";
-  private static final int CHUNK = 16 * 1024;
+  /// Longer log lines are wrapped, to bound memory.
+  private static final int LOG_LINE = 1 << 20;
 
   /// Objects of one page of a list.
   private static final int PAGE = 500;
@@ -84,7 +81,7 @@ public final class ApiServer implements AutoCloseable {
     String context = found.context();
     detail.accept("context: " + context + ", server: " + found.server());
     try {
-      HttpClient http = ClientKey.with(found.config(), new EndingHttp()::newBuilder).build();
+      HttpClient http = ClientKey.with(found.config(), found.transport()).build();
       return new ApiServer(found, bound, detail, http);
     } catch (RuntimeException | IOException | GeneralSecurityException e) {
       throw new Failure(
@@ -103,39 +100,17 @@ public final class ApiServer implements AutoCloseable {
   ///
   /// @param path below the server's address, with its query
   Asked ask(String path) {
-    return ask(request(path).header(ACCEPTED, GZIP).build(), "GET " + path);
-  }
-
-  /// The same, for an [Envelope], which a server makes and we read in a fraction of the time, or
-  /// JSON.
-  Asked askBinary(String path) {
-    return ask(
-        request(path).header("Accept", Envelope.ACCEPTED).header(ACCEPTED, GZIP).build(),
-        "GET " + path);
+    return ask(request(path).build(), "GET " + path);
   }
 
   /// Takes the answer to a request.
   byte[] answer(Asked asked) {
     HttpResponse<byte[]> answer = await(asked.coming, asked.what);
-    byte[] body = unpacked(answer);
+    byte[] body = answer.body() == null ? new byte[0] : answer.body();
     if (!answer.isSuccessful()) {
       throw refused(answer.code(), body);
     }
     return body;
-  }
-
-  /// A large answer comes compressed where that was asked for: most of the time for one would be
-  /// spent on its decryption.
-  private static byte[] unpacked(HttpResponse<byte[]> answer) {
-    byte[] body = answer.body() == null ? new byte[0] : answer.body();
-    if (!GZIP.equals(answer.header("Content-Encoding"))) {
-      return body;
-    }
-    try (InputStream unpacked = new GZIPInputStream(new ByteArrayInputStream(body), CHUNK)) {
-      return unpacked.readAllBytes();
-    } catch (IOException e) {
-      throw ApiFailure.unanswered("the API server's answer is damaged: " + e.getMessage());
-    }
   }
 
   /// A request that is on its way.
@@ -203,8 +178,7 @@ public final class ApiServer implements AutoCloseable {
   void names(String path, Consumer<String> each) {
     String next = "";
     do {
-      HttpRequest request =
-          request(page(path, next)).header("Accept", METADATA).header(ACCEPTED, GZIP).build();
+      HttpRequest request = request(page(path, next)).header("Accept", METADATA).build();
       JsonNode page = JSON.readTree(answer(ask(request, "GET " + path)));
       page.path("items")
           .forEach(item -> each.accept(item.path("metadata").path("name").stringValue("")));
@@ -238,14 +212,20 @@ public final class ApiServer implements AutoCloseable {
   ///
   /// @param more takes a line and says whether it wants another
   public void lines(String path, Predicate<String> more) {
-    LineFeed feed = new LineFeed();
+    LineFeed feed = new LineFeed(Integer.MAX_VALUE, LineFeed.NO_TIMEOUT);
+    read(await(started(path, feed), "GET " + path), feed, more);
+  }
+
+  /// Streams a finite text line by line. The request timeout applies to each pause.
+  void text(String path, Predicate<String> more) {
+    LineFeed feed = new LineFeed(LOG_LINE, bound);
     read(await(started(path, feed), "GET " + path), feed, more);
   }
 
   /// The same where the server begins its answer with the first line, which may be long in coming:
   /// there is no bound. Whoever waits for it may be interrupted.
   void linesWhenever(String path, Predicate<String> more) {
-    LineFeed feed = new LineFeed();
+    LineFeed feed = new LineFeed(LOG_LINE, LineFeed.NO_TIMEOUT);
     CompletableFuture<HttpResponse<AsyncBody>> answer = started(path, feed);
     try {
       read(answer.get(), feed, more);
@@ -296,15 +276,10 @@ public final class ApiServer implements AutoCloseable {
   @Override
   public void close() {
     http.close();
-    Relay relay = found.relay();
-    if (relay != null) {
-      relay.close();
-    }
   }
 
   private HttpRequest.Builder request(String path) {
-    HttpRequest.Builder request = http.newHttpRequestBuilder().uri(address + path);
-    return found.asUid().isEmpty() ? request : request.header("Impersonate-Uid", found.asUid());
+    return http.newHttpRequestBuilder().uri(address + path);
   }
 
   private Asked ask(HttpRequest request, String what) {
@@ -327,7 +302,7 @@ public final class ApiServer implements AutoCloseable {
   }
 
   private String seconds() {
-    return bound.toSeconds() + "s";
+    return bound.toMillisPart() == 0 ? bound.toSeconds() + "s" : bound.toMillis() + "ms";
   }
 
   private ApiFailure unreachable(ExecutionException e) {
@@ -335,20 +310,25 @@ public final class ApiServer implements AutoCloseable {
     if (cause instanceof Failure failure) {
       return ApiFailure.unanswered(failure.line()); // of the credentials
     }
-    Relay relay = found.relay();
-    String trouble = relay == null ? "" : relay.trouble();
+
     String why =
         switch (cause) {
-          case Throwable _ when !trouble.isEmpty() -> trouble;
           case java.net.ConnectException _ -> "connection refused";
-          case java.nio.channels.ClosedChannelException _ -> "connection refused";
-          case java.nio.channels.UnresolvedAddressException _ -> "no such host";
+
+          case java.net.UnknownHostException _ -> "no such host";
+          case SSLPeerUnverifiedException _ ->
+              "its certificate is for another name; check server and tls-server-name in the kubeconfig";
           case CertPathBuilderException _ ->
               "its certificate is of an authority that neither the kubeconfig nor this computer"
                   + " names";
           default -> Connection.firstLine(cause);
         };
-    return ApiFailure.unanswered("cannot reach the API server at " + address() + ": " + why);
+    return ApiFailure.unanswered(
+        "cannot reach the API server at "
+            + address()
+            + ": "
+            + found.transport().errorPrefix()
+            + why);
   }
 
   private ApiFailure refused(int code, byte[] body) {
@@ -364,10 +344,7 @@ public final class ApiServer implements AutoCloseable {
   /// A proxy between us and the API server answers with something else than a Status.
   private static String message(byte[] body) {
     try {
-      String message =
-          Envelope.is(body)
-              ? Envelope.message(body)
-              : JSON.readTree(body).path("message").stringValue("");
+      String message = JSON.readTree(body).path("message").stringValue("");
       return message.replace('\n', ' ').strip();
     } catch (JacksonException e) {
       return "";

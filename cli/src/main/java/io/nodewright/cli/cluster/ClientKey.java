@@ -35,7 +35,7 @@ final class ClientKey {
   /// Gives the client what the kubeconfig has, and takes it out of there.
   ///
   /// @throws IOException or GeneralSecurityException when key or certificate cannot be used
-  static HttpClient.Builder with(Config config, Builders builders)
+  static HttpClient.Builder with(Config config, HttpClient.Factory transport)
       throws IOException, GeneralSecurityException {
     KeyManager[] keys = managers(config);
     TrustManager[] trusted = ServerTrust.of(config);
@@ -45,12 +45,7 @@ final class ClientKey {
     config.setClientCertFile(null);
     config.setClientKeyData(null);
     config.setClientKeyFile(null);
-    return builders.of(config).sslContext(keys, trusted);
-  }
-
-  /// Makes a client from a configuration.
-  interface Builders {
-    HttpClient.Builder of(Config config);
+    return transport.newBuilder(config).sslContext(keys, trusted);
   }
 
   private static KeyManager[] managers(Config config) throws IOException, GeneralSecurityException {

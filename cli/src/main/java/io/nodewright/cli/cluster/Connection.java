@@ -1,13 +1,15 @@
 package io.nodewright.cli.cluster;
 
 import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.AuthProviderConfig;
 import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.client.Config;
+import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -17,9 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Finds the cluster and the credentials as kubectl does (contract 07 §3): `--kubeconfig`, the
 /// files of `KUBECONFIG`, the one at home, the service account of the Pod. Nothing else in the
@@ -40,6 +42,7 @@ final class Connection {
           "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
           "/etc/ssl/cert.pem");
 
+  private static final String IN_CLUSTER = "in-cluster";
   private static final int TRIES_AGAIN = 2;
   private static final int PAUSE_MILLIS = 100;
   private static final int CONCURRENT = 32;
@@ -51,10 +54,7 @@ final class Connection {
   /// @param config for the library
   /// @param context its name
   /// @param server its address, as the kubeconfig has it
-  /// @param asUid the UID of the user on whose behalf to act; the library sends all of that user
-  ///   but this; empty for none
-  /// @param relay that leads there; null where the library finds the way itself
-  record Found(Config config, String context, String server, String asUid, @Nullable Relay relay) {}
+  record Found(Config config, String context, String server, Transport transport) {}
 
   /// @param bound of one request
   /// @throws Failure that says which file or context is missing or unusable
@@ -68,16 +68,18 @@ final class Connection {
     config.setRequestRetryBackoffInterval(PAUSE_MILLIS);
     config.setMaxConcurrentRequests(CONCURRENT);
     config.setMaxConcurrentRequestsPerHost(CONCURRENT);
-    return files.isEmpty()
-        ? inCluster(target, config, env)
-        : read(new Kubeconfig(files), target, config, env);
+    List<KubeconfigFile> parsed =
+        files.isEmpty() && target.flag("server").isEmpty()
+            ? List.of(inCluster(target, env))
+            : files.stream().map(KubeconfigFile::read).toList();
+    return configure(config, new Kubeconfig(parsed).choose(target), env);
   }
 
   private static List<File> files(Target target, Map<String, String> env) {
-    if (!target.kubeconfig().isEmpty()) {
-      File file = new File(target.kubeconfig());
+    if (!target.flag("kubeconfig").isEmpty()) {
+      File file = new File(target.flag("kubeconfig"));
       if (!file.exists()) {
-        throw new Failure("kubeconfig \"" + target.kubeconfig() + "\": no such file");
+        throw new Failure("kubeconfig \"" + target.flag("kubeconfig") + "\": no such file");
       }
       return List.of(file);
     }
@@ -97,10 +99,10 @@ final class Connection {
     return files;
   }
 
-  private static Found inCluster(Target target, Config config, Map<String, String> env) {
+  private static KubeconfigFile inCluster(Target target, Map<String, String> env) {
     String host = env.getOrDefault("KUBERNETES_SERVICE_HOST", "");
     Path token = ACCOUNT.resolve("token");
-    if (host.isEmpty() || !Files.isReadable(token) || !target.context().isEmpty()) {
+    if (host.isEmpty() || !Files.isReadable(token) || !target.flag("context").isEmpty()) {
       throw new Failure(
           "no kubeconfig found: set KUBECONFIG, pass --kubeconfig, or put one at ~/.kube/config");
     }
@@ -109,53 +111,66 @@ final class Connection {
             .formatted(
                 host.contains(":") ? "[" + host + "]" : host,
                 env.getOrDefault("KUBERNETES_SERVICE_PORT", "443"));
-    config.setMasterUrl(server);
-    config.setCaCertFile(ACCOUNT.resolve("ca.crt").toString());
-    config.setOauthTokenProvider(() -> read(token)); // the kubelet renews it
-    return new Found(config, "in-cluster", server, "", null);
+    ObjectNode content = Documents.object().put("current-context", IN_CLUSTER);
+    addEntry(content, "context").put("cluster", IN_CLUSTER).put("user", IN_CLUSTER);
+    addEntry(content, "cluster").put("server", server).put("certificate-authority", "ca.crt");
+    addEntry(content, "user").put("tokenFile", token.toString());
+    return new KubeconfigFile(token.toFile(), content);
   }
 
-  private static String read(Path token) {
-    try {
-      return Files.readString(token).strip();
-    } catch (IOException e) {
-      throw new Failure("service account token \"" + token + "\": " + why(e));
-    }
+  private static ObjectNode addEntry(ObjectNode content, String kind) {
+    return content.putArray(kind + "s").addObject().put("name", IN_CLUSTER).putObject(kind);
   }
 
-  private static Found read(
-      Kubeconfig files, Target target, Config config, Map<String, String> env) {
-    Kubeconfig.Chosen chosen = files.choose(target.context());
-    AuthInfo user = chosen.user().value();
-    // The library would run a credential plugin by itself, and read the file anew after a minute,
-    // unless somebody gives it tokens.
-    config.setOauthTokenProvider(() -> "");
-    files.fill(config, chosen.context());
-    String token = token(chosen.user());
-    if (!token.isEmpty()) {
-      config.setOauthTokenProvider(() -> token);
-    } else if (user.getExec() != null) {
-      plugin(config, chosen);
-    } else if (user.getAuthProvider() != null) {
-      config.setOauthTokenProvider(null); // the library knows how
-    }
-    impersonate(config, user);
-    String server = chosen.cluster().value().getServer();
+  private static Found configure(Config config, Kubeconfig.Chosen chosen, Map<String, String> env) {
+    Cluster cluster = chosen.cluster().value();
+    URI server = address(chosen.cluster());
+    config.setMasterUrl(server.toString());
+    config.setTrustCerts(Boolean.TRUE.equals(cluster.getInsecureSkipTlsVerify()));
+    config.setCaCertData(cluster.getCertificateAuthorityData());
+    config.setCaCertFile(chosen.cluster().resolve(cluster.getCertificateAuthority()));
     boolean named = config.getCaCertData() != null || config.getCaCertFile() != null;
-    if (!named && !config.isTrustCerts() && server.startsWith("https:")) {
+    if (!named && !config.isTrustCerts() && server.getScheme().equals("https")) {
       config.setCaCertFile(authorities(env));
     }
+    authenticate(config, chosen, env);
+    URI proxy =
+        ProxyRules.of(server, Objects.requireNonNullElse(cluster.getProxyUrl(), ""), env)
+            .orElse(null);
     return new Found(
         config,
         chosen.context(),
-        server,
-        Objects.requireNonNullElse(user.getAsUid(), ""),
-        relay(config, chosen, env));
+        server.toString(),
+        new Transport(proxy, cluster.getTlsServerName(), chosen.user().value()));
+  }
+
+  private static void authenticate(
+      Config config, Kubeconfig.Chosen chosen, Map<String, String> env) {
+    AuthInfo user = chosen.user().value();
+    config.setClientCertData(user.getClientCertificateData());
+    config.setClientCertFile(chosen.user().resolve(user.getClientCertificate()));
+    config.setClientKeyData(user.getClientKeyData());
+    config.setClientKeyFile(chosen.user().resolve(user.getClientKey()));
+    config.setUsername(user.getUsername());
+    config.setPassword(user.getPassword());
+    // Without a provider, fabric8 would load the default kubeconfig to refresh the token.
+    config.setOauthTokenProvider(() -> token(chosen.user()));
+    if (!token(chosen.user()).isEmpty()) {
+      return;
+    }
+    AuthProviderConfig provider = user.getAuthProvider();
+    if (user.getExec() != null) {
+      plugin(config, chosen);
+    } else if (provider != null && "oidc".equals(provider.getName())) {
+      config.setOauthTokenProvider(new OidcTokens(chosen.user(), env));
+    } else if (provider != null) {
+      config.setOauthTokenProvider(() -> provider.getConfig().getOrDefault("access-token", ""));
+    }
   }
 
   /// The authorities that all programs of this computer believe, an employer's too. Java has a list
   /// of its own.
-  private static @Nullable String authorities(Map<String, String> env) {
+  static @Nullable String authorities(Map<String, String> env) {
     String named = env.getOrDefault("SSL_CERT_FILE", "");
     return Stream.concat(Stream.of(named), AUTHORITIES.stream())
         .filter(each -> Files.isReadable(Path.of(each)) && !each.isEmpty())
@@ -198,7 +213,7 @@ final class Connection {
       }
       why = "it is empty";
     } catch (IOException e) {
-      why = why(e);
+      why = firstLine(e);
     }
     if (beside.isEmpty()) {
       throw new Failure(
@@ -207,50 +222,11 @@ final class Connection {
     return beside;
   }
 
-  private static void impersonate(Config config, AuthInfo user) {
-    if (user.getAs() == null || user.getAs().isEmpty()) {
-      return;
-    }
-    config.setImpersonateUsername(user.getAs());
-    List<String> groups = user.getAsGroups();
-    config.setImpersonateGroups(groups == null ? new String[0] : groups.toArray(String[]::new));
-    Map<String, List<String>> extra = user.getAsUserExtra();
-    config.setImpersonateExtras(extra == null ? Map.of() : new TreeMap<>(extra));
-  }
-
-  /// Leads where a proxy stands before the server, or its certificate has another name than its
-  /// address.
-  private static @Nullable Relay relay(
-      Config config, Kubeconfig.Chosen chosen, Map<String, String> env) {
-    String named = Objects.requireNonNullElse(chosen.cluster().value().getTlsServerName(), "");
-    String wanted = Objects.requireNonNullElse(chosen.cluster().value().getProxyUrl(), "");
-    URI server = address(chosen.cluster());
-    @Nullable URI proxy = ProxyRules.of(server, wanted, env).orElse(null);
-    config.setHttpProxy(null); // the library takes this one for servers without TLS alone
-    config.setHttpsProxy(null);
-    config.setTlsServerName(null);
-    if (proxy == null && named.isEmpty()) {
-      return null;
-    }
-    int standard = server.getScheme().equals("https") ? 443 : 80;
-    int port = server.getPort() < 0 ? standard : server.getPort();
-    String host = server.getHost().replaceAll("[\\[\\]]", "");
-    Relay relay = new Relay(InetSocketAddress.createUnresolved(host, port), proxy);
-    config.setHttpProxy(relay.address());
-    config.setHttpsProxy(relay.address());
-    if (!named.isEmpty()) {
-      // So Java asks for that name, and looks for it in the certificate.
-      String path = Objects.requireNonNullElse(server.getRawPath(), "");
-      config.setMasterUrl("%s://%s:%d%s".formatted(server.getScheme(), named, port, path));
-    }
-    return relay;
-  }
-
   private static URI address(Kubeconfig.Entry<Cluster> cluster) {
     String text = cluster.value().getServer();
     try {
-      URI address = URI.create(text);
-      if (address.getHost() != null && address.getScheme() != null) {
+      URI address = URI.create(text.contains("://") ? text : "https://" + text);
+      if (address.getHost() != null && List.of("http", "https").contains(address.getScheme())) {
         return address;
       }
     } catch (IllegalArgumentException e) {
@@ -259,14 +235,6 @@ final class Connection {
     throw new Failure(
         "cluster \"%s\": \"%s\" is not the address of a server; expected one like https://host:port"
             .formatted(cluster.name(), text));
-  }
-
-  private static String why(IOException e) {
-    return switch (e) {
-      case NoSuchFileException _ -> "no such file";
-      case AccessDeniedException _ -> "permission denied";
-      default -> firstLine(e);
-    };
   }
 
   /// What it all began with.
@@ -280,7 +248,13 @@ final class Connection {
 
   static String firstLine(Throwable e) {
     Throwable deepest = deepest(e);
-    String text = String.valueOf(deepest.getMessage() == null ? deepest : deepest.getMessage());
+    String text =
+        switch (deepest) {
+          case NoSuchFileException _ -> "no such file";
+          case AccessDeniedException _ -> "permission denied";
+          case CharacterCodingException _ -> "not valid UTF-8";
+          default -> Objects.requireNonNullElse(deepest.getMessage(), deepest.toString());
+        };
     int end = text.indexOf('\n');
     return end < 0 ? text : text.substring(0, end);
   }

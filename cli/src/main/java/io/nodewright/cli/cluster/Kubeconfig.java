@@ -2,118 +2,94 @@ package io.nodewright.cli.cluster;
 
 import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.Cluster;
-import io.fabric8.kubernetes.api.model.Config;
-import io.fabric8.kubernetes.api.model.Context;
-import io.fabric8.kubernetes.api.model.NamedAuthInfo;
-import io.fabric8.kubernetes.api.model.NamedCluster;
-import io.fabric8.kubernetes.api.model.NamedContext;
-import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
+import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
 import java.io.File;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-/// The files of a kubeconfig, merged as kubectl merges them: of two entries of one name, that of
-/// the first file counts.
-final class Kubeconfig {
+/// Merges kubeconfig files as kubectl does: the first entry of a name wins, and flags override it.
+record Kubeconfig(List<KubeconfigFile> files) {
 
-  private record Part(File file, Config content) {}
+  private static final JsonMapper JSON = new JsonMapper();
 
-  private final List<Part> parts = new ArrayList<>();
+  /// A named entry and the file that defines it.
+  record Entry<T>(String name, T value, File file) {
 
-  /// @throws Failure when one of them cannot be read
-  Kubeconfig(List<File> files) {
-    for (File file : files) {
-      try {
-        parts.add(new Part(file, KubeConfigUtils.parseConfig(file)));
-      } catch (RuntimeException e) {
-        throw new Failure(
-            "kubeconfig \"%s\": not a usable kubeconfig: %s"
-                .formatted(file.getPath(), Connection.firstLine(e)));
-      }
+    /// Resolves a path in the entry, which is relative to its file.
+    @Nullable String resolve(@Nullable String path) {
+      return path == null ? null : file.getAbsoluteFile().toPath().resolveSibling(path).toString();
     }
   }
 
-  /// An entry.
-  ///
-  /// @param file where it stands: relative paths in it begin there
-  record Entry<T>(String name, T value, File file) {}
-
-  /// What a context names.
-  ///
-  /// @param context its name
-  /// @param user empty where the context names nobody
+  /// The selected context, with its cluster and user.
   record Chosen(String context, Entry<Cluster> cluster, Entry<AuthInfo> user) {}
 
-  /// A context with its cluster and its user.
-  ///
-  /// @param wanted its name; empty for the current one
-  /// @throws Failure that says what is missing, and where
-  Chosen choose(String wanted) {
-    String name = wanted.isEmpty() ? current() : wanted;
-    Context context =
-        find(name, Config::getContexts, NamedContext::getName, NamedContext::getContext)
-            .orElseThrow(() -> new Failure("context \"" + name + "\" is not in " + shown()))
-            .value();
-    String to = Objects.requireNonNullElse(context.getCluster(), "");
-    Entry<Cluster> cluster =
-        find(to, Config::getClusters, NamedCluster::getName, NamedCluster::getCluster)
-            .filter(each -> each.value().getServer() != null)
-            .orElseThrow(() -> missing(name, "a server for its cluster", to));
-    String as = Objects.requireNonNullElse(context.getUser(), "");
-    Entry<AuthInfo> user =
-        as.isEmpty()
-            ? new Entry<>("", new AuthInfo(), cluster.file())
-            : find(as, Config::getUsers, NamedAuthInfo::getName, NamedAuthInfo::getUser)
-                .orElseThrow(() -> missing(name, "its user", as));
-    return new Chosen(name, cluster, user);
-  }
-
-  /// Hands what that context names to the library.
-  void fill(io.fabric8.kubernetes.client.Config config, String context) {
-    KubeConfigUtils.merge(
-        config, context, parts.stream().map(Part::content).toArray(Config[]::new));
+  /// @throws Failure if an entry is missing or malformed
+  Chosen choose(Target target) {
+    String name = target.flag("context").isEmpty() ? current() : target.flag("context");
+    if (name.isEmpty() && target.flag("server").isEmpty() && target.flag("cluster").isEmpty()) {
+      throw new Failure(
+          shown() + ": no current context; pass --context or set one with kubectl config");
+    }
+    Entry<ObjectNode> context = require("context", name);
+    Entry<ObjectNode> cluster = referenced("cluster", context, target);
+    Entry<ObjectNode> user = referenced("user", context, target);
+    target.overrideCluster(cluster.value());
+    target.overrideUser(user.value());
+    if (cluster.value().path("server").asString("").isEmpty()) {
+      throw new Failure("cluster \"%s\" has no server in %s".formatted(cluster.name(), shown()));
+    }
+    return new Chosen(name, typed(cluster, Cluster.class), typed(user, AuthInfo.class));
   }
 
   private String current() {
-    return parts.stream()
-        .map(part -> Objects.requireNonNullElse(part.content().getCurrentContext(), ""))
-        .filter(each -> !each.isEmpty())
+    return files.stream()
+        .map(file -> file.content().path("current-context").stringValue(""))
+        .filter(name -> !name.isEmpty())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Failure(
-                    shown()
-                        + ": no current context; pass --context or set one with kubectl config"));
+        .orElse("");
   }
 
-  private <N, V> Optional<Entry<V>> find(
-      String name,
-      Function<Config, List<N>> list,
-      Function<N, String> naming,
-      Function<N, V> value) {
-    for (Part part : parts) {
-      for (N each : Objects.requireNonNullElse(list.apply(part.content()), List.<N>of())) {
-        if (name.equals(naming.apply(each)) && value.apply(each) != null) {
-          return Optional.of(new Entry<>(name, value.apply(each), part.file()));
-        }
+  private Entry<ObjectNode> referenced(String kind, Entry<ObjectNode> context, Target target) {
+    String flag = target.flag(kind);
+    return require(kind, flag.isEmpty() ? context.value().path(kind).stringValue("") : flag);
+  }
+
+  private Entry<ObjectNode> require(String kind, String name) {
+    for (KubeconfigFile file : files) {
+      Optional<ObjectNode> found = file.entry(kind, name);
+      if (found.isPresent()) {
+        return new Entry<>(name, found.get(), file.file());
       }
     }
-    return Optional.empty();
+    if (name.isEmpty()) {
+      return new Entry<>("", Documents.object(), new File(""));
+    }
+    throw new Failure("%s \"%s\" is not in %s".formatted(kind, name, shown()));
   }
 
-  private Failure missing(String context, String what, String name) {
-    return new Failure(
-        "context \"%s\": %s \"%s\" is not in %s".formatted(context, what, name, shown()));
+  private static <T> Entry<T> typed(Entry<ObjectNode> entry, Class<T> type) {
+    ObjectNode body = entry.value();
+    body.remove("extensions");
+    body.removeIf(value -> value.isNull() || (value.isString() && value.stringValue().isEmpty()));
+    try {
+      return new Entry<>(entry.name(), JSON.treeToValue(body, type), entry.file());
+    } catch (JacksonException e) {
+      String field = e.getPath().isEmpty() ? "" : e.getPath().getFirst().getPropertyName();
+      throw KubeconfigFile.unusable(
+          entry.file(), "\"%s\" has an invalid field %s".formatted(entry.name(), field));
+    }
   }
 
   private String shown() {
-    return parts.stream()
-        .map(part -> part.file().getPath())
+    return files.stream()
+        .map(each -> each.file().getPath())
         .collect(Collectors.joining(File.pathSeparator, "kubeconfig \"", "\""));
   }
 }

@@ -4,9 +4,11 @@ import io.fabric8.kubernetes.client.http.AsyncBody;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /// Cuts what comes over a connection into lines, and keeps them for the thread that reads them: one
@@ -14,14 +16,27 @@ import java.util.function.Predicate;
 /// it waits for one.
 final class LineFeed implements AsyncBody.Consumer<List<ByteBuffer>> {
 
+  static final Duration NO_TIMEOUT = Duration.ofMillis(Long.MAX_VALUE);
+
   private sealed interface Piece {}
 
   private record Line(String text) implements Piece {}
+
+  /// Asks for more data once the reader has caught up, so a slow pipe cannot fill the heap.
+  private record Resume(AsyncBody body) implements Piece {}
 
   private record End() implements Piece {}
 
   private final BlockingQueue<Piece> pieces = new LinkedBlockingQueue<>();
   private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
+
+  private final int maxLineBytes;
+  private final Duration timeout;
+
+  LineFeed(int maxLineBytes, Duration timeout) {
+    this.maxLineBytes = maxLineBytes;
+    this.timeout = timeout;
+  }
 
   @Override
   public void consume(List<ByteBuffer> buffers, AsyncBody body) {
@@ -31,11 +46,14 @@ final class LineFeed implements AsyncBody.Consumer<List<ByteBuffer>> {
         if (next == '\n') {
           line();
         } else {
+          if (begun.size() >= maxLineBytes) {
+            line();
+          }
           begun.write(next);
         }
       }
     }
-    body.consume();
+    pieces.add(new Resume(body));
   }
 
   /// Nothing more comes. The last line may have no end.
@@ -51,7 +69,9 @@ final class LineFeed implements AsyncBody.Consumer<List<ByteBuffer>> {
   /// @return whether they ended
   boolean each(Predicate<String> more) throws InterruptedException {
     while (true) {
-      switch (pieces.take()) {
+      switch (pieces.poll(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+        case null -> throw ApiFailure.unanswered("timed out reading the response");
+        case Resume(var body) -> body.consume();
         case Line(var text) -> {
           if (!more.test(text)) {
             return false;

@@ -3,7 +3,6 @@ package io.nodewright.cli.cluster;
 import io.nodewright.cli.cluster.PackagePods.PodOfPackage;
 import io.nodewright.cli.cluster.PackagePods.StepContainer;
 import io.nodewright.cli.console.Console;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +27,7 @@ public final class LogStream {
   private final ApiServer api;
   private final Console console;
   private final int tail;
+  private volatile boolean incomplete;
 
   /// @param tail lines of each container; -1 for all
   public LogStream(ApiServer api, Console console, int tail) {
@@ -61,6 +61,11 @@ public final class LogStream {
     }
   }
 
+  /// Whether a log could not be read.
+  public boolean incomplete() {
+    return incomplete;
+  }
+
   /// All that was printed until now.
   public void print(List<PodOfPackage> pods) {
     List<Stream> streams = begun(pods);
@@ -72,8 +77,9 @@ public final class LogStream {
                 .formatted(stream.pod().node(), stream.pod().name(), stream.container().name()));
       }
       try {
-        console.text(ended(new String(api.get(path(stream, "")), StandardCharsets.UTF_8)));
+        api.text(path(stream, ""), line -> show("", line));
       } catch (ApiFailure e) {
+        incomplete = true;
         lost(stream, e);
       }
     }
@@ -125,14 +131,11 @@ public final class LogStream {
     String prefix =
         prefixed ? "[%s/%s] ".formatted(stream.pod().node(), stream.container().name()) : "";
     try {
-      api.linesWhenever(
-          path(stream, "&follow=true"),
-          line -> {
-            console.result(prefix + line);
-            console.flush();
-            return true;
-          });
+      api.linesWhenever(path(stream, "&follow=true"), line -> show(prefix, line));
     } catch (ApiFailure e) {
+      if (!e.notFound()) {
+        incomplete = true;
+      }
       lost(stream, e);
     }
   }
@@ -187,7 +190,8 @@ public final class LogStream {
             more);
   }
 
-  private static String ended(String text) {
-    return text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
+  private boolean show(String prefix, String line) {
+    console.result(prefix + (line.endsWith("\r") ? line.substring(0, line.length() - 1) : line));
+    return console.heard();
   }
 }

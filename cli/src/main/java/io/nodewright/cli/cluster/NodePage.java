@@ -2,7 +2,7 @@ package io.nodewright.cli.cluster;
 
 import java.util.function.Consumer;
 
-/// A page of a list of nodes, as it came: JSON or an [Envelope].
+/// A page of a list of nodes, as it came.
 final class NodePage {
 
   private final byte[] text;
@@ -17,7 +17,7 @@ final class NodePage {
 
   /// Reads what goes with the page, and of the nodes nothing yet.
   static NodePage of(byte[] text) {
-    return Envelope.is(text) ? NodeMessage.page(text) : NodeReader.page(text);
+    return NodeReader.page(text);
   }
 
   /// Where to go on; empty on the last page.
@@ -32,10 +32,6 @@ final class NodePage {
 
   /// Reads its nodes.
   void each(Consumer<SeenNode> reader) {
-    if (Envelope.is(text)) {
-      NodeMessage.items(text, reader);
-    } else {
-      NodeReader.items(text, reader);
-    }
+    NodeReader.items(text, reader);
   }
 }

@@ -15,6 +15,7 @@ public final class NodeWatch {
   private static final String PATH = "/api/v1/nodes?watch=true&allowWatchBookmarks=true";
 
   private final ApiServer api;
+  private final String selector;
   private SortedMap<String, SeenNode> nodes;
   private String version;
   private boolean stale;
@@ -22,6 +23,7 @@ public final class NodeWatch {
   /// @param from the list
   public NodeWatch(ApiServer api, Nodes.Listed from) {
     this.api = api;
+    this.selector = from.selector();
     this.nodes = new TreeMap<>(from.byName());
     this.version = from.version();
   }
@@ -30,13 +32,15 @@ public final class NodeWatch {
   public void follow(Consumer<Collection<SeenNode>> news) {
     while (!Thread.currentThread().isInterrupted()) {
       if (stale) {
-        Nodes.Listed again = new Nodes(api).list();
+        Nodes.Listed again = new Nodes(api).list(selector);
         nodes = new TreeMap<>(again.byName());
         version = again.version();
         stale = false;
         news.accept(nodes.values());
       }
-      api.lines(PATH + "&resourceVersion=" + version, line -> take(JSON.readTree(line), news));
+      String filter = selector.isEmpty() ? "" : "&labelSelector=" + ApiServer.encoded(selector);
+      api.lines(
+          PATH + filter + "&resourceVersion=" + version, line -> take(JSON.readTree(line), news));
     }
   }
 

@@ -24,7 +24,8 @@ public final class Nodes {
   ///
   /// @param byName the nodes
   /// @param version of the list, to watch from
-  public record Listed(SortedMap<String, SeenNode> byName, String version) {
+  /// @param selector the label selector that was applied; empty for none
+  public record Listed(SortedMap<String, SeenNode> byName, String version, String selector) {
     /// Wraps the map.
     public Listed {
       byName = Collections.unmodifiableSortedMap(byName);
@@ -53,17 +54,17 @@ public final class Nodes {
     SortedMap<String, SeenNode> nodes = new TreeMap<>();
     String path =
         selector.isEmpty() ? PATH : PATH + "?labelSelector=" + ApiServer.encoded(selector);
-    ApiServer.Asked coming = api.askBinary(ApiServer.page(path, ""));
+    ApiServer.Asked coming = api.ask(ApiServer.page(path, ""));
     while (true) {
       NodePage page = NodePage.of(api.answer(coming));
       boolean last = page.next().isEmpty();
       if (!last) {
         // The server makes the next page while this one is read.
-        coming = api.askBinary(ApiServer.page(path, page.next()));
+        coming = api.ask(ApiServer.page(path, page.next()));
       }
       page.each(node -> nodes.put(node.name(), node));
       if (last) {
-        return new Listed(nodes, page.version());
+        return new Listed(nodes, page.version(), selector);
       }
     }
   }

@@ -142,7 +142,7 @@ final class Completion {
       case "--stage" -> Words.stages();
       case "--failed" -> List.of("first", "last");
       case "--for" -> Arrays.stream(Status.values()).map(Status::word).toList();
-      case "-o", "--output" -> List.of("table", "json", "yaml", "wide");
+      case "-o", "--output" -> List.of("table", "json", "yaml", "wide", "name");
       default -> List.of();
     };
   }
@@ -184,7 +184,7 @@ final class Completion {
       for (String word : words) {
         String[] parts = word.split("=", 2);
         if (!flag.isEmpty()) {
-          values.put(flag, word);
+          values.put(flag.equals("-s") ? "--server" : flag, word);
           flag = "";
         } else if (word.startsWith("-") && parts.length == 2) {
           values.put(parts[0], parts[1]);
@@ -206,8 +206,7 @@ final class Completion {
     }
 
     Target target() {
-      return new Target(
-          values.getOrDefault("--kubeconfig", ""), values.getOrDefault("--context", ""));
+      return new Target(values, List.of());
     }
   }
 }

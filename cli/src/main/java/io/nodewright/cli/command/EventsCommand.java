@@ -2,6 +2,7 @@ package io.nodewright.cli.command;
 
 import io.nodewright.cli.console.Table;
 import io.nodewright.cli.explain.ToldEvents;
+import io.nodewright.cli.nodes.ResourceKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -39,7 +40,7 @@ final class EventsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String name = arguments.isEmpty() ? "" : Session.exactly(arguments, 1).getFirst();
-    List<ToldEvents.Told> events = ToldEvents.read(session.api(), name);
+    List<ToldEvents.Told> events = read(name);
     if (session.format().document()) {
       ArrayNode document = JsonNodeFactory.instance.arrayNode();
       events.forEach(
@@ -68,5 +69,23 @@ final class EventsCommand implements Callable<Integer> {
                     each.message())));
     table.print(session.console());
     return 0;
+  }
+
+  private List<ToldEvents.Told> read(String argument) {
+    String name = ResourceKind.stripAny(argument);
+    boolean node = !ResourceKind.NODEWRIGHT.prefixes(argument);
+    boolean nodeWright = !ResourceKind.NODE.prefixes(argument);
+    List<ToldEvents.Told> events =
+        ToldEvents.read(session.api(), name).stream()
+            .filter(event -> ResourceKind.NODE.prefixes(event.object()) ? node : nodeWright)
+            .toList();
+    // Events outlive their object, so a name that has any is known.
+    if (name.isEmpty()
+        || !events.isEmpty()
+        || (nodeWright && session.nodeWrights().find(name).isPresent())
+        || (node && session.nodes().find(name).isPresent())) {
+      return events;
+    }
+    throw ResourceKind.notFound(argument);
   }
 }

@@ -8,6 +8,7 @@ import io.nodewright.cli.explain.Explanation;
 import io.nodewright.cli.explain.Explanation.Finding;
 import io.nodewright.cli.explain.Story;
 import io.nodewright.cli.nodes.NodePatterns;
+import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,18 +60,20 @@ final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String flag = nodeWright.value(session.console());
-    String name = arguments.isEmpty() && !(patterns.isEmpty() && flag.isEmpty()) ? flag : only();
+    String given = arguments.isEmpty() && !(patterns.isEmpty() && flag.isEmpty()) ? flag : only();
+    String name = ResourceKind.stripAny(given);
     NodePatterns chosen = new NodePatterns(patterns);
     session.api();
     Explanation fleet =
         Explanation.read(session.api(), session.operators().namespace(), operator());
-    boolean ofNodeWright = fleet.knowsNodeWright(name);
+    boolean ofNodeWright = !ResourceKind.NODE.prefixes(given) && fleet.knowsNodeWright(name);
+    if (!flag.isEmpty() && !fleet.knowsNodeWright(flag)) {
+      throw NodeWrights.missing(flag);
+    }
     List<String> nodes = new ArrayList<>(session.chosen(chosen, fleet.nodes()));
     if (!ofNodeWright && !name.isEmpty()) {
-      if (!fleet.nodes().contains(name)) {
-        throw name.equals(flag)
-            ? NodeWrights.missing(name)
-            : new Failure("neither a nodewright nor a node is called \"" + name + "\"");
+      if (ResourceKind.NODEWRIGHT.prefixes(given) || !fleet.nodes().contains(name)) {
+        throw ResourceKind.notFound(given);
       }
       nodes.add(name);
     }

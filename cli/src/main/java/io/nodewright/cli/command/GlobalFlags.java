@@ -1,7 +1,11 @@
 package io.nodewright.cli.command;
 
+import java.util.Locale;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
 
 /// The flags of every command, before or after its name (contract 07 §3, C2).
 final class GlobalFlags {
@@ -24,7 +28,7 @@ final class GlobalFlags {
       names = {"-o", "--output"},
       paramLabel = "<format>",
       scope = ScopeType.INHERIT,
-      description = "table, json, yaml or wide (default: table).")
+      description = "table, json, yaml, wide or name (default: table).")
   private String output = "table";
 
   @Option(
@@ -35,23 +39,12 @@ final class GlobalFlags {
 
   @Option(
       names = "--dry-run",
+      converter = DryRun.class,
       scope = ScopeType.INHERIT,
       description = "Show what would be written, and write nothing.")
   private boolean dryRun;
 
-  @Option(
-      names = "--kubeconfig",
-      paramLabel = "<file>",
-      scope = ScopeType.INHERIT,
-      description = "A kubeconfig file (default: as kubectl).")
-  private String kubeconfig = "";
-
-  @Option(
-      names = "--context",
-      paramLabel = "<name>",
-      scope = ScopeType.INHERIT,
-      description = "A context of the kubeconfig (default: the current one).")
-  private String context = "";
+  @Mixin private final ConnectionFlags connection = new ConnectionFlags();
 
   String namespace() {
     return namespace;
@@ -69,11 +62,19 @@ final class GlobalFlags {
     return dryRun;
   }
 
-  String kubeconfig() {
-    return kubeconfig;
+  ConnectionFlags connection() {
+    return connection;
   }
 
-  String context() {
-    return context;
+  /// Accepts the values that kubectl's `--dry-run` takes.
+  static final class DryRun implements ITypeConverter<Boolean> {
+    @Override
+    public Boolean convert(String value) {
+      return switch (value.toLowerCase(Locale.ROOT)) {
+        case "client", "true" -> true;
+        case "none", "false" -> false;
+        default -> throw new TypeConversionException("expected client or none");
+      };
+    }
   }
 }

@@ -7,9 +7,9 @@ import io.nodewright.cli.edit.Report;
 import io.nodewright.cli.nodes.NodePatterns;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// `node ignore`, `node unignore` (contract 07 §10.8).
@@ -18,6 +18,8 @@ abstract class IgnoreCommand implements Callable<Integer> {
   private final Session session;
   private final String word;
   private final IgnoreLabel change;
+
+  @Mixin private SelectorFlag selector = new SelectorFlag();
 
   @Parameters(arity = "0..*", hidden = true)
   private List<String> patterns = new ArrayList<>();
@@ -66,9 +68,8 @@ abstract class IgnoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    NodePatterns chosen = new NodePatterns(Session.atLeastOne(patterns));
-    SortedMap<String, SeenNode> nodes = session.nodes().list().byName();
-    List<SeenNode> targets = chosen.chooseAll(nodes.keySet()).stream().map(nodes::get).toList();
+    NodePatterns chosen = selector.patterns(patterns);
+    List<SeenNode> targets = selector.targets(session, chosen);
     Report report = new Report();
     NodeWriter.Told telling = session.telling();
     new NodeWriter(session.nodes(), telling, false).run(targets, change, report);

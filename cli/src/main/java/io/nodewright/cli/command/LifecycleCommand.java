@@ -1,6 +1,7 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.cli.edit.Report;
+import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +108,7 @@ abstract class LifecycleCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String name = Session.exactly(arguments, 1).getFirst();
+    String name = ResourceKind.NODEWRIGHT.strip(Session.exactly(arguments, 1).getFirst());
     NodeWrightView nodeWright = session.nodeWrights().get(name);
     session.gate(verb.word(), Session.ANNOTATIONS, nodeWright.operatorVersion());
     Report report = new Report();

@@ -4,6 +4,7 @@ import io.nodewright.cli.cluster.ApiServer;
 import io.nodewright.cli.cluster.Target;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
@@ -28,7 +29,7 @@ final class LiveNames {
   private static final Duration SLICE = Duration.ofMillis(100);
 
   private final Session session;
-  private Target target = new Target("", "");
+  private Target target = new Target(Map.of(), List.of());
   private Duration waited = Duration.ZERO;
 
   LiveNames(Session session) {

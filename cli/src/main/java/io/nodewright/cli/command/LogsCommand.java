@@ -4,6 +4,7 @@ import io.nodewright.cli.cluster.LogStream;
 import io.nodewright.cli.cluster.PackagePods;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
+import io.nodewright.cli.nodes.ResourceKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -82,7 +83,7 @@ final class LogsCommand implements Callable<Integer> {
         new PackagePods.Wanted(
             name,
             packageName,
-            node,
+            ResourceKind.NODE.strip(node),
             stageText == null ? "" : Words.stage(stageText, Words.STAGES).word(),
             attempts());
     PackagePods pods =
@@ -98,7 +99,7 @@ final class LogsCommand implements Callable<Integer> {
     } else {
       streams.print(found);
     }
-    return 0;
+    return streams.incomplete() ? 1 : 0;
   }
 
   private PackagePods.Attempts attempts() {

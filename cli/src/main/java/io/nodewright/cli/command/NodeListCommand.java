@@ -5,7 +5,6 @@ import io.nodewright.cli.nodes.NodeRows;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -21,11 +20,13 @@ import picocli.CommandLine.Parameters;
       "  kubectl nodewright node list --nodewright kernel-tune",
       "  kubectl nodewright node list --nodewright kernel-tune -o wide --watch"
     })
-final class NodeListCommand implements Callable<Integer> {
+final class NodeListCommand implements NodeListing {
 
   private final Session session;
   @Mixin private NodeWrightFlag nodeWright = new NodeWrightFlag();
   @Mixin private WatchFlag watch = new WatchFlag();
+
+  @Mixin private SelectorFlag selector = new SelectorFlag();
 
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
@@ -40,7 +41,7 @@ final class NodeListCommand implements Callable<Integer> {
     String name = nodeWright.required(session.console());
     watch.check(session);
     NodeWrightView view = session.nodeWrights().get(name);
-    Nodes.Listed nodes = session.nodes().list();
+    Nodes.Listed nodes = selector.list(session);
     NodeRows rows = NodeRows.ofMembers(view, nodes.byName().values());
     rows.warnings().forEach(session.console()::warning);
     switch (session.format()) {
@@ -53,6 +54,7 @@ final class NodeListCommand implements Callable<Integer> {
             now -> NodeRows.ofMembers(session.nodeWrights().get(name), now).list(wide));
       }
       case JSON, YAML -> session.document(rows.listDocument(name));
+      case NAME -> NodeListing.printNames(session, rows.listDocument(name));
     }
     return 0;
   }

@@ -1,5 +1,6 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.cli.cluster.NodeWrights;
 import io.nodewright.cli.cluster.NodeWrights.Look;
 import io.nodewright.cli.cluster.SeenNode;
 import io.nodewright.cli.edit.Report;
@@ -7,7 +8,6 @@ import io.nodewright.cli.edit.Reset;
 import io.nodewright.cli.nodes.NodePatterns;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,6 +34,8 @@ final class NodeResetCommand implements Callable<Integer> {
   @Mixin private ConfirmFlag confirm = new ConfirmFlag();
   @Mixin private AbandonFlag abandon = new AbandonFlag();
 
+  @Mixin private SelectorFlag selector = new SelectorFlag();
+
   @Parameters(arity = "0..*", hidden = true)
   private List<String> patterns = new ArrayList<>();
 
@@ -43,14 +45,16 @@ final class NodeResetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    NodePatterns chosen = new NodePatterns(Session.atLeastOne(patterns));
+    NodePatterns chosen = selector.patterns(patterns);
     String name = nodeWright.required(session.console());
-    SortedMap<String, SeenNode> nodes = session.nodes().list().byName();
-    List<SeenNode> targets = chosen.chooseAll(nodes.keySet()).stream().map(nodes::get).toList();
+    List<SeenNode> targets = selector.targets(session, chosen);
     Look look = session.nodeWrights().look(name);
     NodeResets resets = new NodeResets(session, name, look, abandon.given());
     Reset reset = new Reset(name, look);
     List<SeenNode> changing = targets.stream().filter(reset::concerns).toList();
+    if (changing.isEmpty() && look instanceof Look.Gone) {
+      throw NodeWrights.missing(name);
+    }
     resets.check(changing).forEach(session.console()::warning);
     if (!session.dryRun() && !changing.isEmpty()) {
       session.preview(

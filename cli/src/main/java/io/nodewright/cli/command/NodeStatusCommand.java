@@ -1,5 +1,6 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.cli.cluster.NodeWrights;
 import io.nodewright.cli.cluster.Nodes;
 import io.nodewright.cli.cluster.SeenNode;
 import io.nodewright.cli.nodes.NodePatterns;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -31,11 +31,13 @@ import picocli.CommandLine.Parameters;
       "  kubectl nodewright node status",
       "  kubectl nodewright node status 'gpu[12]' -o wide"
     })
-final class NodeStatusCommand implements Callable<Integer> {
+final class NodeStatusCommand implements NodeListing {
 
   private final Session session;
   @Mixin private NodeWrightFlag nodeWright = new NodeWrightFlag();
   @Mixin private WatchFlag watch = new WatchFlag();
+
+  @Mixin private SelectorFlag selector = new SelectorFlag();
 
   @Parameters(arity = "0..*", hidden = true)
   private List<String> patterns = new ArrayList<>();
@@ -49,9 +51,14 @@ final class NodeStatusCommand implements Callable<Integer> {
     NodePatterns chosen = new NodePatterns(patterns);
     String only = nodeWright.value(session.console());
     watch.check(session);
-    Nodes cluster = session.nodes();
+    session.api(); // connect before a second thread uses the session
     Meanwhile<SortedMap<String, NodeWrightView>> known = new Meanwhile<>(() -> known(only));
-    Nodes.Listed nodes = cluster.list();
+    Nodes.Listed nodes = selector.list(session);
+    if (!only.isEmpty()
+        && known.get().isEmpty()
+        && nodes.byName().values().stream().noneMatch(node -> node.remembers(only))) {
+      throw NodeWrights.missing(only);
+    }
     session.chosen(chosen, nodes.byName().keySet());
     NodeRows rows = rows(chosen, nodes.byName().values(), known.get(), only);
     rows.warnings().forEach(session.console()::warning);
@@ -66,6 +73,7 @@ final class NodeStatusCommand implements Callable<Integer> {
               nodes,
               now -> rows(chosen, now, known(only), only).packages());
       case JSON, YAML -> session.document(rows.statusDocument());
+      case NAME -> NodeListing.printNames(session, rows.statusDocument());
     }
     return 0;
   }

@@ -2,6 +2,7 @@ package io.nodewright.cli.command;
 
 import io.nodewright.cli.console.Console;
 import io.nodewright.cli.console.UsageFailure;
+import io.nodewright.cli.nodes.ResourceKind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -21,9 +22,9 @@ final class NodeWrightFlag {
       if (nodewright != null && !nodewright.equals(skyhook)) {
         throw new UsageFailure("--nodewright and --skyhook have different values");
       }
-      return skyhook;
+      return ResourceKind.NODEWRIGHT.strip(skyhook);
     }
-    return nodewright == null ? "" : nodewright;
+    return nodewright == null ? "" : ResourceKind.NODEWRIGHT.strip(nodewright);
   }
 
   /// Its value, which has to be given (CE17).

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "  kubectl nodewright package status grub --nodewright kernel-tune -o wide",
       "  kubectl nodewright package status grub --nodewright kernel-tune --node 'gpu.*'"
     })
-final class PackageStatusCommand implements Callable<Integer> {
+final class PackageStatusCommand implements NodeListing {
 
   private final Session session;
   @Mixin private NodeWrightFlag nodeWright = new NodeWrightFlag();
@@ -42,6 +41,8 @@ final class PackageStatusCommand implements Callable<Integer> {
       paramLabel = "<pattern>",
       description = "Only these nodes; repeatable.")
   private List<String> patterns = new ArrayList<>();
+
+  @Mixin private SelectorFlag selector = new SelectorFlag();
 
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
@@ -57,11 +58,14 @@ final class PackageStatusCommand implements Callable<Integer> {
     String name = nodeWright.required(session.console());
     watch.check(session);
     NodeWrightView view = session.nodeWrights().get(name);
-    Nodes.Listed nodes = session.nodes().list();
+    Nodes.Listed nodes = selector.list(session);
     session.chosen(chosen, nodes.byName().keySet());
     PackageRows rows = rows(chosen, nodes.byName().values(), name, packageName);
     rows.warnings().forEach(session.console()::warning);
     if (!view.spec().packages().containsKey(packageName)) {
+      if (rows.table(false).isEmpty()) {
+        session.markIncomplete();
+      }
       session
           .console()
           .note("package \"%s\" is not in nodewright \"%s\"".formatted(packageName, name));
@@ -76,6 +80,7 @@ final class PackageStatusCommand implements Callable<Integer> {
             now -> rows(chosen, now, name, packageName).table(wide));
       }
       case JSON, YAML -> session.document(rows.document());
+      case NAME -> NodeListing.printNames(session, rows.document());
     }
     if (!patterns.isEmpty() && !rows.without().isEmpty()) {
       session

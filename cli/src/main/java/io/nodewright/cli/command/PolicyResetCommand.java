@@ -2,6 +2,7 @@ package io.nodewright.cli.command;
 
 import io.nodewright.cli.edit.BatchReset;
 import io.nodewright.cli.edit.Report;
+import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ final class PolicyResetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String name = Session.exactly(arguments, 1).getFirst();
+    String name = ResourceKind.NODEWRIGHT.strip(Session.exactly(arguments, 1).getFirst());
     NodeWrightView nodeWright = session.nodeWrights().get(name);
     session.gate("deployment-policy reset", Session.ANNOTATIONS, nodeWright.operatorVersion());
     BatchReset batches = new BatchReset(session.nodeWrights().status(name), false);

@@ -17,7 +17,6 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -64,6 +63,8 @@ final class RerunCommand implements Callable<Integer> {
       description = "From this stage on: apply, config, interrupt or post-interrupt.")
   private @Nullable String stageText;
 
+  @Mixin private SelectorFlag selector = new SelectorFlag();
+
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
@@ -75,15 +76,14 @@ final class RerunCommand implements Callable<Integer> {
   public Integer call() {
     String packageName = Session.exactly(arguments, 1).getFirst();
     String name = nodeWright.required(session.console());
-    if (patterns.isEmpty()) {
+    if (patterns.isEmpty() && !selector.given()) {
       throw new UsageFailure("required flag \"--node\" not set");
     }
-    NodePatterns chosen = new NodePatterns(patterns);
+    NodePatterns chosen = selector.patterns(patterns);
     Stage stage = stageText == null ? null : Words.stage(stageText, STAGES);
     Look look = session.nodeWrights().look(name);
     NodeChange change = change(name, packageName, stage, look);
-    SortedMap<String, SeenNode> nodes = session.nodes().list().byName();
-    List<SeenNode> targets = chosen.chooseAll(nodes.keySet()).stream().map(nodes::get).toList();
+    List<SeenNode> targets = selector.targets(session, chosen);
     if (stage == null) {
       UninstallGuard guard = new UninstallGuard(name, look, packageName, "", abandon.given());
       guard.check(targets).forEach(session.console()::warning);

@@ -1,5 +1,6 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.cli.cluster.NodeWrights;
 import io.nodewright.cli.cluster.NodeWrights.Look;
 import io.nodewright.cli.cluster.SeenNode;
 import io.nodewright.cli.console.Failure;
@@ -10,6 +11,7 @@ import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.edit.Report;
 import io.nodewright.cli.edit.Reset;
 import io.nodewright.cli.edit.UninstallGuard;
+import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +62,7 @@ final class ResetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String name = Session.exactly(arguments, 1).getFirst();
+    String name = ResourceKind.NODEWRIGHT.strip(Session.exactly(arguments, 1).getFirst());
     Report report = new Report();
     if (packageText != null) {
       resetPackage(name, PackageArgument.parse(packageText), report);
@@ -79,6 +81,9 @@ final class ResetCommand implements Callable<Integer> {
             .filter(node -> node.remembers(name))
             .filter(node -> wanted.concerns(node.state(name)))
             .toList();
+    if (holders.isEmpty() && look instanceof Look.Gone) {
+      throw NodeWrights.missing(name);
+    }
     UninstallGuard guard =
         new UninstallGuard(name, look, wanted.name(), wanted.version(), abandon.given());
     List<String> warnings = guard.check(holders);
@@ -113,6 +118,9 @@ final class ResetCommand implements Callable<Integer> {
     List<String> warnings = resets.check(targets);
     Optional<BatchReset> batches = batches(name, look);
     if (targets.isEmpty() && batches.isEmpty()) {
+      if (look instanceof Look.Gone) {
+        throw NodeWrights.missing(name);
+      }
       session.telling().result("nothing to reset of NodeWright \"" + name + "\"");
       return;
     }

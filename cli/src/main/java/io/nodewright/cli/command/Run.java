@@ -1,10 +1,15 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.cli.authoring.Desk;
 import io.nodewright.cli.console.Console;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.Format;
 import io.nodewright.cli.console.Told;
 import io.nodewright.cli.console.UsageFailure;
+import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
@@ -38,9 +43,16 @@ public final class Run {
     root.setParameterExceptionHandler((e, _) -> wrong(e));
     root.setExecutionExceptionHandler((e, command, _) -> failed(e, command));
     eachOf(root);
-    int code = root.execute(arguments.toArray(String[]::new));
-    console.flush();
-    return code;
+    root.setExpandAtFiles(false);
+    root.setOverwrittenOptionsAllowed(true); // the last value wins, as in kubectl
+    try {
+      int code = root.execute(arguments.toArray(String[]::new));
+      return session.incomplete() ? 1 : code;
+    } catch (VirtualMachineError | LinkageError e) {
+      return failed(e, root);
+    } finally {
+      console.flush();
+    }
   }
 
   private static void eachOf(CommandLine command) {
@@ -66,6 +78,10 @@ public final class Run {
     }
     try {
       session.begin();
+      if (session.format() == Format.NAME
+          && !(last.commandSpec().userObject() instanceof NodeListing)) {
+        throw new Failure("-o name is supported by node list, node status and package status");
+      }
     } catch (Failure e) {
       console.error(e.line());
       return 1;
@@ -97,7 +113,7 @@ public final class Run {
     return 1;
   }
 
-  private int failed(Exception e, CommandLine command) {
+  private int failed(Throwable e, CommandLine command) {
     return switch (e) {
       case Told told -> told.code();
       case UsageFailure usage -> usage(usage.line(), command);
@@ -105,6 +121,14 @@ public final class Run {
         console.error(failure.line());
         yield 1;
       }
+      case UncheckedIOException io ->
+          failed(Desk.failure(Objects.requireNonNull(io.getCause())), command);
+      case InvalidPathException path ->
+          failed(new Failure(path.getInput() + ": invalid file name; use a UTF-8 locale"), command);
+      case OutOfMemoryError _ ->
+          failed(
+              new Failure("out of memory; raise the limit with NODEWRIGHT_JAVA_OPTIONS=-Xmx1g"),
+              command);
       default -> {
         console.error("this is a bug of the plugin, please report it: " + e);
         if (console.verbose()) {

@@ -40,6 +40,7 @@ public final class Session implements AutoCloseable {
   private final GlobalFlags flags = new GlobalFlags();
   private @Nullable ApiServer api;
   private boolean checked;
+  private boolean incomplete;
   private @Nullable Operators operators;
 
   /// @param console the streams
@@ -97,7 +98,7 @@ public final class Session implements AutoCloseable {
   ///
   /// @param bound of a request, when this is the first
   ApiServer unchecked(Duration bound) {
-    return connect(new Target(flags.kubeconfig(), flags.context()), bound);
+    return connect(flags.connection().target(), flags.connection().timeout(bound));
   }
 
   /// The cluster that is meant, whatever it serves.
@@ -173,7 +174,20 @@ public final class Session implements AutoCloseable {
   Set<String> chosen(NodePatterns patterns, Set<String> nodes) {
     NodePatterns.Chosen chosen = patterns.choose(nodes);
     chosen.unmatched().forEach(each -> console.warning("no node matches \"" + each + "\""));
+    // A pattern may legitimately match nothing; a plain name is a mistake.
+    if (chosen.unmatched().stream().anyMatch(each -> each.matches("[\\w.-]+"))) {
+      markIncomplete();
+    }
     return chosen.names();
+  }
+
+  /// Lets the command finish but exit with 1, as kubectl does when one of several names is unknown.
+  void markIncomplete() {
+    incomplete = true;
+  }
+
+  boolean incomplete() {
+    return incomplete;
   }
 
   /// Checks the number of arguments (CE17).

@@ -5,6 +5,7 @@ import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.edit.EntryUpdate;
 import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.edit.Report;
+import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
@@ -72,7 +73,8 @@ final class UpdateStateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Session.exactly(arguments, ARGUMENTS);
-    String name = arguments.getFirst();
+    String name = ResourceKind.NODEWRIGHT.strip(arguments.getFirst());
+    names.replaceAll(ResourceKind.NODE::strip);
     Stage stage = Words.stage(arguments.get(3), Words.STAGES); // 1
     StageState state = Words.state(arguments.get(4)); // 2
     if (!names.isEmpty() && !selector.isEmpty()) {
@@ -123,6 +125,7 @@ final class UpdateStateCommand implements Callable<Integer> {
     if (!names.isEmpty()) {
       for (String each : new TreeSet<>(names)) {
         if (!nodes.containsKey(each)) {
+          session.markIncomplete();
           report.skipped(each, "does not exist");
           session.console().warning("node \"" + each + "\": does not exist; skipped"); // CW7
         }

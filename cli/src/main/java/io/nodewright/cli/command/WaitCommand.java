@@ -1,8 +1,10 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.api.value.Durations;
+import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
+import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
@@ -63,7 +65,7 @@ final class WaitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String name = Session.exactly(arguments, 1).getFirst();
+    String name = ResourceKind.NODEWRIGHT.strip(Session.exactly(arguments, 1).getFirst());
     Status status =
         Status.of(wanted)
             .orElseThrow(
@@ -75,6 +77,7 @@ final class WaitCommand implements Callable<Integer> {
                 () ->
                     new UsageFailure(
                         "invalid --timeout \"" + timeout + "\": expected a duration like 30m"));
+    nodes.replaceAll(ResourceKind.NODE::strip);
     long end = System.nanoTime() + bound.toNanos();
     String said = "";
     while (true) {
@@ -82,6 +85,9 @@ final class WaitCommand implements Callable<Integer> {
       if (holds(now, status)) {
         session.console().result("NodeWright \"%s\": %s".formatted(name, status.word()));
         return 0;
+      }
+      if (said.isEmpty()) {
+        requireNodes(now);
       }
       String progress =
           "%s: %s, %s nodes complete"
@@ -96,6 +102,19 @@ final class WaitCommand implements Callable<Integer> {
                 .formatted(timeout, name));
       }
       pause();
+    }
+  }
+
+  private void requireNodes(NodeWrightView nodeWright) {
+    try {
+      for (String node : nodes) {
+        if (!nodeWright.status().nodeStatus().containsKey(node)
+            && session.nodes().find(node).isEmpty()) {
+          throw new Failure("node \"" + node + "\" not found");
+        }
+      }
+    } catch (ApiFailure e) {
+      session.console().detail(e.line()); // waiting does not require permission to read nodes
     }
   }
 

@@ -4,9 +4,14 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /// The three streams of a run. Stdout carries results and nothing else (C28).
 public final class Console {
+
+  /// Control characters other than tab and newline, and bidirectional overrides.
+  private static final Pattern UNSAFE =
+      Pattern.compile("[\\x00-\\x08\\x0b-\\x1f\\x7f-\\x9f\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
 
   private final PrintStream out;
   private final PrintStream err;
@@ -34,12 +39,17 @@ public final class Console {
 
   /// A line of the result.
   public synchronized void result(String line) {
-    out.print(line);
+    out.print(escape(line));
     out.print('\n');
   }
 
   /// A whole text of the result, with its line ends.
   public synchronized void text(String text) {
+    out.print(escape(text));
+  }
+
+  /// Prints the user's own text unchanged, including control characters.
+  public synchronized void verbatim(String text) {
     out.print(text);
   }
 
@@ -59,7 +69,7 @@ public final class Console {
   /// A line for the person, on stderr.
   public synchronized void say(String line) {
     out.flush();
-    err.print(line);
+    err.print(escape(line));
     err.print('\n');
     err.flush();
   }
@@ -133,5 +143,13 @@ public final class Console {
     }
     say(""); // the prompt has no line end
     throw new Failure("confirmation required: run again with --confirm"); // CE9
+  }
+
+  /// Keeps text from a cluster or a step from controlling the terminal. JSON and YAML strings use
+  /// the same notation, so documents keep their values.
+  private static String escape(String text) {
+    return UNSAFE
+        .matcher(text)
+        .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
   }
 }

@@ -7,7 +7,8 @@ public enum Format {
   TABLE,
   WIDE,
   JSON,
-  YAML;
+  YAML,
+  NAME;
 
   /// Reads the value of `--output`; lower case only.
   ///
@@ -29,6 +30,6 @@ public enum Format {
 
   /// Whether one document is printed, for programs.
   public boolean document() {
-    return this == JSON || this == YAML;
+    return this == JSON || this == YAML || this == NAME;
   }
 }

@@ -19,8 +19,8 @@ public final class NodePatterns {
   /// @param patterns as on the command line
   /// @throws Failure CE6
   public NodePatterns(List<String> patterns) {
-    this.patterns = List.copyOf(patterns);
-    for (String each : patterns) {
+    this.patterns = patterns.stream().map(ResourceKind.NODE::strip).toList();
+    for (String each : this.patterns) {
       try {
         compiled.add(Pattern.compile("^(?:" + each + ")$"));
       } catch (PatternSyntaxException e) {

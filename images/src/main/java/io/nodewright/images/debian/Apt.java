@@ -2,6 +2,7 @@ package io.nodewright.images.debian;
 
 import io.nodewright.images.process.ChildProcess;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,22 @@ public record Apt(List<String> options) {
 
   public Apt {
     options = List.copyOf(options);
+  }
+
+  /// Updates the package lists. A user who cannot write the system's lists gets them in `lists`.
+  Apt updated(Path lists) throws IOException {
+    Apt apt = this;
+    if (equals(HERE) && !Files.isWritable(Path.of("/var/lib/apt/lists"))) {
+      Files.createDirectories(lists.resolve("partial"));
+      apt =
+          new Apt(
+              List.of(
+                  "-oDir::State::lists=" + lists,
+                  "-oDir::Cache::pkgcache=",
+                  "-oDir::Cache::srcpkgcache="));
+    }
+    apt.run(List.of("update"));
+    return apt;
   }
 
   /// Runs one command and returns what it says.

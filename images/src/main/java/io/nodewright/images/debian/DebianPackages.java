@@ -33,8 +33,7 @@ public record DebianPackages(Apt apt, Path cache) {
       chosen = download(names);
     } catch (IOException e) {
       // Lists that are missing or old: once more with new ones.
-      apt.run(List.of("update"));
-      chosen = download(names);
+      chosen = new DebianPackages(apt.updated(cache.resolve("lists")), cache).download(names);
     }
     return chosen;
   }

@@ -49,15 +49,17 @@ public final class DebianRoot {
     }
     for (DebianPackage one : packages) {
       // Not dpkg-deb -x: it puts a folder in the place of a link such as /bin.
-      String quoted = "'" + one.file() + "'";
+
       new ChildProcess(
               List.of(
                   "bash",
                   "-o",
                   "pipefail",
                   "-c",
-                  "dpkg-deb --fsys-tarfile %s | tar -x --no-same-owner --keep-directory-symlink -C '%s'"
-                      .formatted(quoted, folder)))
+                  "dpkg-deb --fsys-tarfile \"$0\""
+                      + " | tar -x --no-same-owner --keep-directory-symlink -C \"$1\"",
+                  one.file().toString(),
+                  folder.toString()))
           .run();
     }
   }

@@ -45,10 +45,9 @@ public record OtherDebian(String architecture, String mirror, Path folder) {
 
   /// Those of this computer, for the other release.
   private List<String> sourcesOfHere() throws IOException {
-    List<String> found = knownHere();
+    List<String> found = knownHere(Apt.HERE);
     if (found.isEmpty()) { // apt tells of a source only when it has its lists
-      Apt.HERE.run(List.of("update"));
-      found = knownHere();
+      found = knownHere(Apt.HERE.updated(folder.resolve("host-lists")));
     }
     if (found.isEmpty()) {
       throw new IOException(
@@ -58,7 +57,7 @@ public record OtherDebian(String architecture, String mirror, Path folder) {
     return found;
   }
 
-  private static List<String> knownHere() throws IOException {
+  private static List<String> knownHere(Apt apt) throws IOException {
     List<String> command =
         List.of(
             "indextargets",
@@ -67,7 +66,7 @@ public record OtherDebian(String architecture, String mirror, Path folder) {
             "Identifier: Packages",
             "Component: main");
     List<String> sources = new ArrayList<>();
-    for (String line : Apt.HERE.run(command).lines().distinct().toList()) {
+    for (String line : apt.run(command).lines().distinct().toList()) {
       String[] words = line.split(" ", 3);
       if (words.length == 3 && words[0].equals("Debian") && !words[1].endsWith("-backports")) {
         sources.add(source(words[2], RELEASE + kind(words[1])));

@@ -83,6 +83,7 @@ public record Program(
               "diffutils",
               "findutils",
               "grep",
+              "libc-bin", // the C.UTF-8 locale
               "mawk",
               "sed"),
           "0:0", // it changes to the host's root directory

@@ -2,6 +2,8 @@ package io.nodewright.images.program;
 
 import io.nodewright.images.process.ChildProcess;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -77,6 +79,13 @@ public record ProgramFiles(Program program, Path root) {
     }
     copy(jar, root.resolve(PROGRAM));
     Files.writeString(arguments(), argumentFile());
+    try (FileSystem contents = FileSystems.newFileSystem(jar)) {
+      Path script = contents.getPath(launcher().getFileName().toString());
+      if (Files.exists(script)) {
+        Files.copy(script, launcher());
+        Files.setPosixFilePermissions(launcher(), PosixFilePermissions.fromString("rwxr-xr-x"));
+      }
+    }
   }
 
   /// All jars below `folder`, sorted.
@@ -91,6 +100,9 @@ public record ProgramFiles(Program program, Path root) {
   /// @param cached whether there is a start cache
   public List<String> entrypoint(boolean cached) {
     List<String> words = new ArrayList<>(List.of("/" + JAVA + "/bin/java"));
+    if (Files.exists(launcher())) {
+      words.addFirst("/" + root.relativize(launcher()));
+    }
     if (cached) {
       words.add("-XX:AOTCache=/" + CACHE + "/" + cacheName());
     }
@@ -134,6 +146,11 @@ public record ProgramFiles(Program program, Path root) {
     List<Path> jars = new ArrayList<>(jars(root.resolve(PROGRAM)));
     jars.addAll(jars(root.resolve(LIBRARIES)));
     return String.join(":", jars.stream().map(jar -> before + root.relativize(jar)).toList());
+  }
+
+  /// The script that prepares the JVM's environment, if the program's jar provides one.
+  private Path launcher() {
+    return root.resolve(PROGRAM).resolve(program.name() + "-launcher.sh");
   }
 
   private Path arguments() {

@@ -5,12 +5,9 @@ import io.nodewright.oci.layer.Packing;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.SequencedMap;
+import java.util.Locale;
+import org.cyclonedx.model.Hash;
 
 /// One thing that an image has.
 ///
@@ -74,27 +71,22 @@ public record Component(
         "");
   }
 
-  Map<String, Object> document() {
-    SequencedMap<String, Object> map = new LinkedHashMap<>();
-    map.put("type", type);
-    map.put("bom-ref", purl);
-    if (!group.isEmpty()) {
-      map.put("group", group);
-    }
-    map.put("name", name);
-    map.put("version", version);
+  org.cyclonedx.model.Component model() {
+    var model = new org.cyclonedx.model.Component();
+    model.setType(org.cyclonedx.model.Component.Type.valueOf(type.toUpperCase(Locale.ROOT)));
+    model.setBomRef(purl);
+    model.setGroup(group);
+    model.setName(name);
+    model.setVersion(version);
+    model.setPurl(purl);
     if (!sha256.isEmpty()) {
-      SequencedMap<String, Object> hash = new LinkedHashMap<>();
-      hash.put("alg", "SHA-256");
-      hash.put("content", sha256);
-      map.put("hashes", List.of(hash));
+      model.addHash(new Hash(Hash.Algorithm.SHA_256, sha256));
     }
-    map.put("purl", purl);
-    return map;
+    return model;
   }
 
   private static String sha256(Path file) throws IOException {
-    return Packing.digest(Files.readAllBytes(file)).substring("sha256:".length());
+    return Packing.digest(file).substring("sha256:".length());
   }
 
   private static String encoded(String version) {

@@ -7,6 +7,10 @@ public final class Architecture {
   /// As Go and images name it.
   public static String here() {
     String java = System.getProperty("os.arch");
-    return java.equals("aarch64") ? "arm64" : java;
+    return switch (java) {
+      case "aarch64" -> "arm64";
+      case "x86_64" -> "amd64";
+      default -> java;
+    };
   }
 }

@@ -76,9 +76,13 @@ record ExtendedImage(ImageLayout base, String architecture) {
 
   /// The manifest of that kind of computer; lists may be in lists.
   private JsonNode manifest() throws IOException {
-    return find(ImageLayout.tree(base.folder().resolve("index.json")).path("manifests"))
+    return find()
         .orElseThrow(
             () -> new IOException(base.folder() + ": has no image for linux/" + architecture));
+  }
+
+  Optional<JsonNode> find() throws IOException {
+    return find(ImageLayout.tree(base.folder().resolve("index.json")).path("manifests"));
   }
 
   private Optional<JsonNode> find(JsonNode entries) throws IOException {

@@ -4,6 +4,7 @@ import io.nodewright.oci.layer.PackedLayer;
 import io.nodewright.oci.layer.Packing;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -73,6 +75,11 @@ public record ImageLayout(Path folder) {
     return new ExtendedImage(this, architecture).layers();
   }
 
+  /// Whether the layout contains an image for `architecture`.
+  public boolean supports(String architecture) throws IOException {
+    return new ExtendedImage(this, architecture).find().isPresent();
+  }
+
   /// The image's manifest.
   ///
   /// @throws IOException when this is no layout with exactly one image
@@ -108,13 +115,17 @@ public record ImageLayout(Path folder) {
 
   /// Where the blob called `digest` lies.
   public Path blob(String digest) {
+    if (!digest.matches("[a-z0-9]+:[0-9a-f]+")) {
+      throw new UncheckedIOException(
+          new IOException(folder + ": invalid digest \"" + digest + "\""));
+    }
     return folder.resolve("blobs").resolve(digest.replace(':', '/'));
   }
 
   private JsonNode entry() throws IOException {
     JsonNode manifests = tree(folder.resolve("index.json")).path("manifests");
     if (manifests.size() != 1) {
-      throw new IOException(folder + ": has " + manifests.size() + " images, not one");
+      throw new IOException(folder + ": has " + manifests.size() + " images; expected one");
     }
     return manifests.get(0);
   }
@@ -126,6 +137,8 @@ public record ImageLayout(Path folder) {
   static JsonNode tree(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       return JSON.readTree(in);
+    } catch (JacksonException e) {
+      throw new IOException(file + ": invalid JSON: " + e.getOriginalMessage(), e);
     }
   }
 

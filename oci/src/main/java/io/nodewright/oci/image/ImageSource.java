@@ -26,7 +26,7 @@ public record ImageSource(Path path) {
     if (!Files.isRegularFile(folder.resolve("index.json"))) {
       throw new IOException(
           path
-              + ": no image in the OCI layout; write one with: skopeo copy docker://IMAGE oci:FOLDER,"
+              + ": not an OCI image layout or archive; create one with: skopeo copy docker://IMAGE oci:FOLDER,"
               + " or podman save --format oci-archive");
     }
     return new ImageLayout(folder);
@@ -39,7 +39,7 @@ public record ImageSource(Path path) {
               (entry, content) -> {
                 // Only names that a layout has: nothing is written elsewhere.
                 boolean blob = entry.path().matches("blobs/sha256/[0-9a-f]{64}");
-                if (entry.type() == '0' && (blob || entry.path().equals("index.json"))) {
+                if (entry.header().isFile() && (blob || entry.path().equals("index.json"))) {
                   Path target = work.resolve(entry.path());
                   Files.createDirectories(target.getParent());
                   Files.copy(content, target);

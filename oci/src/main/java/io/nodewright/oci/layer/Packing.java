@@ -80,7 +80,7 @@ public final class Packing {
     } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
       tar.file(name, mode(path), path);
     } else {
-      throw new IOException(path + ": neither file, folder nor link; images have only these");
+      throw new IOException(path + ": not a regular file, directory or symlink");
     }
   }
 

@@ -28,7 +28,9 @@ record Authorization(Credentials credentials, HttpClient http) {
       case "bearer" -> "Bearer " + token(challenge, repository);
       default ->
           throw new IOException(
-              "the registry asks for \"" + challenge.scheme() + "\", not known here");
+              "the registry requires authentication scheme \""
+                  + challenge.scheme()
+                  + "\", which is not supported");
     };
   }
 
@@ -48,7 +50,7 @@ record Authorization(Credentials credentials, HttpClient http) {
     HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
     if (response.statusCode() != 200) {
       throw new IOException(
-          "%s: no token for %s (status %d, with %s)"
+          "%s: failed to get a token for %s (status %d, with %s)"
               .formatted(realm, scope, response.statusCode(), credentials));
     }
     JsonNode answer = JSON.readTree(response.body());

@@ -13,7 +13,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// `~/.docker/config.json`, as `docker login` and `podman login` write it.
+/// `~/.docker/config.json`, as `docker login` and `podman login` write it. The reader in jib-core
+/// 0.27 ignores identity tokens other than Azure's.
 ///
 /// @param file its path; it need not exist
 public record DockerConfig(Path file) {
@@ -81,7 +82,8 @@ public record DockerConfig(Path file) {
     } catch (IllegalArgumentException _) {
       // said below
     }
-    throw new IOException(file + ": auths." + name + ".auth: not USER:PASSWORD in base64");
+    throw new IOException(
+        file + ": auths." + name + ".auth: expected base64-encoded USER:PASSWORD");
   }
 
   /// Asks `docker-credential-NAME get`; it answers with JSON, or fails when it has nothing.

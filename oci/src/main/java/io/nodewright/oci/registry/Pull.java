@@ -41,7 +41,8 @@ public final class Pull {
     }
     JsonNode content = JSON.readTree(manifest.content());
     if (!content.path("layers").isArray()) {
-      throw new IOException("%s: no image, but %s".formatted(image, manifest.mediaType()));
+      throw new IOException(
+          "%s: not an image (media type %s)".formatted(image, manifest.mediaType()));
     }
     Files.write(layout.blob(manifest.digest()), manifest.content());
     fetch(layout, content.path("config"));
@@ -64,9 +65,9 @@ public final class Pull {
                     MediaTypes.MANIFEST,
                     MediaTypes.DOCKER_LIST,
                     MediaTypes.DOCKER_MANIFEST))
-            .orElseThrow(() -> new IOException(image + ": the registry has no such image"));
+            .orElseThrow(() -> new IOException(image + ": image not found in the registry"));
     if (reference.startsWith("sha256:") && !reference.equals(found.digest())) {
-      throw new IOException("%s: the registry sent %s".formatted(image, found.digest()));
+      throw new IOException("%s: digest mismatch: received %s".formatted(image, found.digest()));
     }
     return found;
   }
@@ -85,7 +86,7 @@ public final class Pull {
   private void fetch(ImageLayout layout, JsonNode blob) throws IOException {
     String digest = blob.path("digest").asString("");
     if (!digest.matches("sha256:[0-9a-f]{64}")) {
-      throw new IOException("%s: names a blob \"%s\"".formatted(image, digest));
+      throw new IOException("%s: unsupported blob digest \"%s\"".formatted(image, digest));
     }
     Path file = layout.blob(digest);
     if (Files.exists(file)) {
@@ -94,7 +95,8 @@ public final class Pull {
     client.download(digest, file);
     String came = Packing.digest(file);
     if (!came.equals(digest)) {
-      throw new IOException("%s: %s came as %s".formatted(image, digest, came));
+      throw new IOException(
+          "%s: digest mismatch: expected %s, received %s".formatted(image, digest, came));
     }
   }
 }

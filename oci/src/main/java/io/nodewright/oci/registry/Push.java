@@ -35,6 +35,13 @@ public final class Push {
     return uploads;
   }
 
+  /// The digest that [#images] gives the tag.
+  public static String digest(List<ImageLayout> images) throws IOException {
+    return images.size() == 1
+        ? images.getFirst().manifest().digest()
+        : Packing.digest(index(images));
+  }
+
   /// Pushes `images` under `tag`.
   ///
   /// @param images one for each kind of computer

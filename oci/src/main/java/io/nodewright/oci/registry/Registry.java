@@ -21,7 +21,7 @@ public record Registry(String host, String path, boolean plain) {
         || text.contains("://")
         || !(host.contains(".") || host.contains(":") || host.equals("localhost"))) {
       throw new IllegalArgumentException(
-          "\"%s\": no registry; write HOST[:PORT][/PATH], as in registry.example.com/team"
+          "\"%s\": invalid registry; expected HOST[:PORT][/PATH], as in registry.example.com/team"
               .formatted(text));
     }
     String path = slash < 0 ? "" : text.substring(slash + 1).replaceAll("/+$", "");

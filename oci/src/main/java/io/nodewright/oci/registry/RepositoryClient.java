@@ -20,6 +20,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /// One repository of a registry.
+///
+/// jib-core 0.27 cannot replace this client. It returns only parsed manifests, which loses their
+/// bytes and the `artifactType` of referrers; it hides the `OCI-Subject` header; and it allows
+/// plain HTTP only together with unverified TLS.
 final class RepositoryClient {
   private static final Duration CONNECT = Duration.ofSeconds(20);
   private static final Duration ANSWER = Duration.ofMinutes(10);
@@ -117,7 +121,9 @@ final class RepositoryClient {
                     .headers()
                     .firstValue("Location")
                     .orElseThrow(
-                        () -> new IOException(begun.uri() + ": names no place to upload to")));
+                        () ->
+                            new IOException(
+                                begun.uri() + ": the response has no upload location")));
     String query = location.getRawQuery();
     String address = location + (query == null ? "?" : "&") + "digest=" + digest;
     expect(
@@ -150,7 +156,7 @@ final class RepositoryClient {
       HttpResponse<String> again = followed(request, body);
       if (again.statusCode() == 401 || again.statusCode() == 403) {
         throw new IOException(
-            "%s/%s: refused, status %d, with %s; log in with: docker login %s"
+            "%s/%s: access denied (HTTP %d) with %s; log in with: docker login %s"
                 .formatted(
                     registry.host(),
                     repository,
@@ -189,7 +195,8 @@ final class RepositoryClient {
       URI from = response.uri();
       URI to = from.resolve(location.get());
       if (from.getScheme().equals("https") && !"https".equals(to.getScheme())) {
-        throw new IOException("%s: sends us to %s, which has no TLS".formatted(from, to));
+        throw new IOException(
+            "%s: refusing the redirect to %s, which does not use TLS".formatted(from, to));
       }
       next = next.copy().uri(to);
     }
@@ -212,7 +219,7 @@ final class RepositoryClient {
     if (response.statusCode() != status) {
       String body = response.body();
       throw new IOException(
-          "%s %s: status %d, not %d: %s"
+          "%s %s: HTTP %d, expected %d: %s"
               .formatted(
                   response.request().method(),
                   response.uri(),

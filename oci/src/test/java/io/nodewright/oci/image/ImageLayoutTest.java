@@ -6,8 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.oci.layer.PackedLayer;
 import io.nodewright.oci.layer.Packing;
-import io.nodewright.sandbox.archive.TarEntry;
-import io.nodewright.sandbox.archive.TarReader;
+import io.nodewright.oci.layer.TarReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -90,10 +88,7 @@ class ImageLayoutTest {
     ImageArchive.write(layout, archive);
     Map<String, byte[]> files = new TreeMap<>();
     try (InputStream in = Files.newInputStream(archive)) {
-      TarReader reader = new TarReader(in);
-      for (Optional<TarEntry> next = reader.next(); next.isPresent(); next = reader.next()) {
-        files.put(next.get().path(), reader.contentStream().readAllBytes());
-      }
+      new TarReader(in).each((entry, content) -> files.put(entry.path(), content.readAllBytes()));
     }
     JsonNode image =
         JSON.readTree(new String(files.get("manifest.json"), StandardCharsets.UTF_8)).path(0);
@@ -112,7 +107,7 @@ class ImageLayoutTest {
     ImageLayout layout = write("one");
     Files.writeString(layout.folder().resolve("index.json"), "{\"manifests\":[{},{}]}");
     IOException refused = assertThrows(IOException.class, layout::manifest);
-    assertTrue(refused.toString().endsWith("has 2 images, not one"), refused.toString());
+    assertTrue(refused.toString().endsWith("has 2 images; expected one"), refused.toString());
   }
 
   private ImageLayout write(String name) throws IOException {

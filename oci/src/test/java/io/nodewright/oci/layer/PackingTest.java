@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.sandbox.archive.TarEntry;
-import io.nodewright.sandbox.archive.TarReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +11,6 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.DisplayName;
@@ -103,10 +100,7 @@ class PackingTest {
   private static Map<String, Integer> modesOf(PackedLayer layer) throws IOException {
     Map<String, Integer> modes = new TreeMap<>();
     try (GZIPInputStream in = new GZIPInputStream(Files.newInputStream(layer.file()))) {
-      TarReader reader = new TarReader(in);
-      for (Optional<TarEntry> next = reader.next(); next.isPresent(); next = reader.next()) {
-        modes.put(next.get().path(), next.get().mode());
-      }
+      new TarReader(in).each((entry, _) -> modes.put(entry.path(), entry.header().getMode()));
     }
     return modes;
   }

@@ -47,8 +47,8 @@ class TarReaderTest {
           .each(
               (entry, content) -> {
                 String text =
-                    switch (entry.type()) {
-                      case '2' -> "-> " + entry.link();
+                    switch (entry.header().getLinkFlag()) {
+                      case '2' -> "-> " + entry.header().getLinkName();
                       case '0' -> new String(content.readNBytes(10), StandardCharsets.UTF_8);
                       default -> "folder";
                     };

@@ -77,7 +77,7 @@ class PullTest {
     pushed("there", "amd64");
     IOException tag =
         assertThrows(IOException.class, () -> pull("there", "2").into(into(), "amd64"));
-    assertEquals(name("there", "2") + ": the registry has no such image", tag.getMessage());
+    assertEquals(name("there", "2") + ": image not found in the registry", tag.getMessage());
   }
 
   @Test

@@ -3,9 +3,9 @@ package io.nodewright.packages.compare;
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.config.Step;
+import io.nodewright.packages.ConfinedTree;
 import io.nodewright.packages.PackageFolder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -15,7 +15,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /// Two versions of a package side by side.
 ///
@@ -75,7 +74,7 @@ public record Comparison(PackageFolder older, PackageFolder newer) {
     }
     List<String> common = later.stream().filter(earlier::contains).toList();
     if (!common.equals(earlier.stream().filter(later::contains).toList())) {
-      all.add(new Difference("~", "step", mode.word(), "in another order"));
+      all.add(new Difference("~", "step", mode.word(), "reordered"));
     }
   }
 
@@ -108,35 +107,40 @@ public record Comparison(PackageFolder older, PackageFolder newer) {
       if (before.contains(path) && !path.equals("config.json")) {
         Path one = older.folder().resolve(path);
         Path other = newer.folder().resolve(path);
-        if (!content(one).equals(content(other))) {
-          all.add(new Difference("~", "file", path, "other content"));
+        if (!sameContent(one, other)) {
+          all.add(new Difference("~", "file", path, "content changed"));
         } else if (program(one) != program(other)) {
           all.add(
               new Difference(
-                  "~", "file", path, program(other) ? "executable now" : "no longer executable"));
+                  "~", "file", path, program(other) ? "now executable" : "no longer executable"));
+        } else if (mode(one) != mode(other)) {
+          all.add(
+              new Difference(
+                  "~", "file", path, "mode %04o, now %04o".formatted(mode(one), mode(other))));
         }
       }
     }
   }
 
   private static SortedSet<String> paths(PackageFolder source) throws IOException {
-    SortedSet<String> paths = new TreeSet<>();
-    for (String part : PackageFolder.PARTS) {
-      Path folder = source.folder().resolve(part);
-      if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-        try (Stream<Path> all = Files.walk(folder)) {
-          all.filter(path -> !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
-              .forEach(path -> paths.add(source.folder().relativize(path).toString()));
-        }
-      }
-    }
+    SortedSet<String> paths = source.contents().paths();
+    paths.removeIf(
+        path -> Files.isDirectory(source.folder().resolve(path), LinkOption.NOFOLLOW_LINKS));
     return paths;
   }
 
-  private static String content(Path file) throws IOException {
-    return Files.isSymbolicLink(file)
-        ? "-> " + Files.readSymbolicLink(file)
-        : Files.readString(file, StandardCharsets.ISO_8859_1);
+  private static boolean sameContent(Path one, Path other) throws IOException {
+    if (Files.isSymbolicLink(one) && Files.isSymbolicLink(other)) {
+      return Files.readSymbolicLink(one).equals(Files.readSymbolicLink(other));
+    }
+    return Files.isRegularFile(one, LinkOption.NOFOLLOW_LINKS)
+        && Files.isRegularFile(other, LinkOption.NOFOLLOW_LINKS)
+        && Files.mismatch(one, other) < 0;
+  }
+
+  private static int mode(Path file) throws IOException {
+    return ConfinedTree.modeOnNode(
+        (int) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS));
   }
 
   private static boolean program(Path file) throws IOException {

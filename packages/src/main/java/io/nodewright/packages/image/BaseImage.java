@@ -1,6 +1,5 @@
 package io.nodewright.packages.image;
 
-import io.nodewright.oci.image.Architecture;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.image.ImageSource;
 import io.nodewright.oci.registry.Pull;
@@ -47,15 +46,23 @@ public sealed interface BaseImage {
         : new Stored(name.get(), registries.pull(name.get()));
   }
 
-  /// The image as a layout.
+  /// Pulls, unpacks or assembles the image.
   ///
-  /// @param work an empty folder, for what has to be unpacked or made
-  default ImageLayout layout(Path work) throws IOException {
-    return switch (this) {
-      case Image(var path) -> new ImageSource(path).layout(work);
-      case Stored(_, var pull) -> pull.into(work, Architecture.here());
-      case ThisComputer() -> OwnPrograms.layout(work);
-    };
+  /// @param work a scratch directory
+  default BaseLayers fetch(String architecture, Path work) throws IOException {
+    Path folder = Files.createTempDirectory(work, "base");
+    ImageLayout layout =
+        switch (this) {
+          case Image(var path) -> new ImageSource(path).layout(folder);
+          case Stored(_, var pull) -> pull.into(folder, architecture);
+          case ThisComputer() -> OwnPrograms.layout(folder);
+        };
+    if (!layout.supports(architecture)) {
+      throw new IOException(
+          "%s: has no image for linux/%s; change --base or --platform"
+              .formatted(shown(), architecture));
+    }
+    return new BaseLayers(shown(), layout, architecture);
   }
 
   /// As an error names it.

@@ -45,7 +45,7 @@ final class OwnPrograms {
 
   private static void copy(Path source, Path target) throws IOException {
     if (!Files.exists(source)) {
-      throw new IOException(source + ": not on this computer; name an image with --base");
+      throw new IOException(source + ": not found on this machine; specify an image with --base");
     }
     if (!Files.exists(target)) {
       folders(target);

@@ -1,9 +1,11 @@
 package io.nodewright.packages.image;
 
-import io.nodewright.oci.image.Architecture;
 import io.nodewright.oci.image.ImageArchive;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.layer.FixedTime;
+import io.nodewright.oci.layer.PackedLayer;
+import io.nodewright.oci.layer.Packing;
+import io.nodewright.packages.ConfinedTree;
 import io.nodewright.packages.PackageFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +20,7 @@ import java.util.TreeMap;
 /// @param source the package
 /// @param base what it stands on
 /// @param name name and tag of the image
-public record PackageImage(PackageFolder source, BaseImage base, String name) {
+public record PackageImage(PackageFolder source, BaseLayers base, String name) {
 
   /// The name that an image has when none is given: name and version of the package.
   public static String nameOf(PackageFolder source) {
@@ -27,7 +29,7 @@ public record PackageImage(PackageFolder source, BaseImage base, String name) {
 
   /// The tag that goes with the version of the package: tags have no `+`.
   public static String tagOf(PackageFolder source) {
-    return source.version().replace('+', '_');
+    return source.version().replace('+', '-');
   }
 
   /// Builds it as a layout.
@@ -37,17 +39,13 @@ public record PackageImage(PackageFolder source, BaseImage base, String name) {
   /// @throws IOException when the base will not do, or something is in the way
   public ImageLayout layout(Path target, Path work) throws IOException {
     if (Files.exists(target, LinkOption.NOFOLLOW_LINKS) && !empty(target)) {
-      throw new IOException(target + ": is there already; remove it, or name another");
+      throw new IOException(target + ": already exists; remove it or choose another path");
     }
-    ImageLayout below = base.layout(Files.createDirectory(work.resolve("base")));
-    String architecture = Architecture.here();
-    ShellCheck.require(below.layerFiles(architecture), base);
-    return below.extended(
-        target,
-        name,
-        architecture,
-        labels(),
-        PackageLayer.of(source, Files.createDirectory(work.resolve("layer"))));
+    base.requireShell();
+    Path root = Files.createTempDirectory(work, "layer");
+    source.contents().copyTo(new ConfinedTree(root), BaseLayers.PACKAGE);
+    PackedLayer layer = Packing.pack("package", root, _ -> true, work.resolve("layer.tar.gz"));
+    return base.layout().extended(target, name, base.architecture(), labels(), layer);
   }
 
   /// Builds it as one file.

@@ -18,12 +18,14 @@ final class CheckIssues {
 
   private static final Pattern HARMLESS =
       Pattern.compile(
-          "#.*|set\\s.*|echo\\b[^|;&]*|printf\\b[^|;&]*|:|true|exit|exit\\s+0|return\\s+0"
-              + "|[A-Za-z_][A-Za-z0-9_]*=[^$`]*");
+          "#.*|set\\s[^|;&]*|echo\\b[^|;&?]*|printf\\b[^|;&]*|:|true|exit\\s+0|return\\s+0"
+              + "|[A-Za-z_][A-Za-z0-9_]*=[^$`\\s;&|]*");
 
   /// A line that may end the script with something else than 0.
   private static final Pattern MAY_FAIL =
-      Pattern.compile("\\bexit\\s+[^0\\s;]|\\bexec\\s|^\\s*(source|[.])\\s|\\bdie\\b|\\bfail\\b");
+      Pattern.compile(
+          "\\bexit\\s+[^0\\s;]|\\bexec\\s|^\\s*(source|[.])\\s|\\bdie\\b|\\bfail\\b"
+              + "|\\|\\|\\s*exit\\s*$|\\btrap\\s|:\\?");
 
   private CheckIssues() {}
 
@@ -32,7 +34,7 @@ final class CheckIssues {
     TreeSet<String> works = new TreeSet<>();
     for (Mode mode : config.modes().keySet()) {
       for (Step step : config.steps(mode)) {
-        (mode.checks() ? checks : works).add("skyhook_dir/" + step.path());
+        (mode.checks() ? checks : works).add(PackageFiles.ofStep(step.path()));
       }
     }
     checks.removeAll(works); // a script under several arguments
@@ -52,8 +54,8 @@ final class CheckIssues {
       return List.of(
           warning(
               name,
-              "this check looks at nothing, so it can never fail",
-              "test what the step should have done, as in: [[ -e /etc/x.conf ]] || exit 1"));
+              "this check tests nothing, so it can never fail",
+              "verify the step's result, for example: [[ -e /etc/x.conf ]] || exit 1"));
     }
     String last = lines.getLast();
     boolean passes = HARMLESS.matcher(last).matches() || last.matches(".*\\|\\|\\s*(true|:)");
@@ -63,8 +65,8 @@ final class CheckIssues {
       return List.of(
           warning(
               name,
-              "this check can never fail: whatever it finds, its exit code is 0",
-              "begin it with set -euo pipefail, or end it with exit 1 where something is wrong"));
+              "this check can never fail: it always exits with 0",
+              "start it with set -euo pipefail, or exit 1 when a test fails"));
     }
     return List.of();
   }
@@ -76,6 +78,6 @@ final class CheckIssues {
   }
 
   private static Issue warning(String name, String problem, String fix) {
-    return new Issue(Issue.Level.WARN, name, "", problem, fix);
+    return new Issue(Issue.Level.WARN, "ineffective-check", name, "", problem, fix);
   }
 }

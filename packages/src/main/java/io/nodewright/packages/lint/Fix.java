@@ -3,15 +3,14 @@ package io.nodewright.packages.lint;
 import io.nodewright.agent.config.Finding;
 import io.nodewright.agent.config.Mode;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// What to do about what the agent finds.
 final class Fix {
 
-  private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
+  static final String REMOVE_MARK = "save the file as UTF-8 without a byte order mark";
 
   /// What a required field may look like.
   private static final Map<String, String> EXAMPLES =
@@ -47,97 +46,62 @@ final class Fix {
           "env",
           "requires_interrupt");
 
-  /// A part of what the agent says, and the fix; the first that fits counts.
-  private record Advice(String part, String fix) {}
+  private static final List<String> MODES = Arrays.stream(Mode.values()).map(Mode::word).toList();
 
-  private static final List<Advice> ADVICE =
-      List.of(
-          new Advice("not JSON", "correct that place; JSON has no comments and no last comma"),
-          new Advice("schema_version is missing", "add \"schema_version\": \"v1\""),
-          new Advice("schema_version: text", "write \"schema_version\": \"v1\""),
-          new Advice("unknown schema version", "write \"schema_version\": \"v1\""),
-          new Advice("single path component", "give a name without \"/\", such as kernel-tune"),
-          new Advice("is not a version", "write three numbers without leading zeros, as in 1.0.0"),
-          new Advice("does not match ^[", "use letters, digits, \"_\", \"-\" and \".\" only"),
-          new Advice("at least one exit code", "write \"returncodes\": [0]"),
-          new Advice("can never match", "write a code from 0 to 255"),
-          new Advice("no mode has a step", "add steps, to \"apply\" and \"apply-check\" first"),
-          new Advice(
-              "only check modes", "add a step that does something, to \"apply\" for example"),
-          new Advice(
-              "upgrade_step is allowed",
-              "write \"upgrade_step\": false, or move it to \"upgrade\""),
-          new Advice(
-              "takes no arguments",
-              "write \"arguments\": []; the agent passes the old and the new version"),
-          new Advice("are never run", "remove it; interrupts are declared in the resource"),
-          new Advice(
-              "leads out of skyhook_dir",
-              "put the program below skyhook_dir and name it from there, as in \"apply.sh\""),
-          new Advice(
-              "step files not found",
-              "make them below skyhook_dir, or correct \"path\" (upper and lower case count)"),
-          new Advice(
-              "cannot be looked up", "rename the file; use letters, digits, \"_\" and \"-\""),
-          new Advice("is not a regular file", "put a program there"),
-          new Advice("leads outside the package", "put a copy of the file in place of the link"),
-          new Advice("\"#!\" line", "begin the file with #!/usr/bin/env bash"),
-          new Advice("Windows line ends", "sed -i 's/\\r$//' FILE"),
-          new Advice("is not executable", "chmod 755 FILE"),
-          new Advice("stands twice", "remove one of the two"),
-          new Advice("leads out of configmaps", "name a key of the configMap, without a path"),
-          new Advice("cannot be a key", "rename the key, here and in the resource's configMap"),
-          new Advice("holds a NUL", "remove the character \\u0000"),
-          new Advice("name of a variable", "rename it: not empty, and without \"=\""),
-          new Advice("object expected", "write an object: {…}"),
-          new Advice("array expected", "write a list: […]"),
-          new Advice("boolean expected", "write true or false, without quotes"),
-          new Advice("integer expected", "write a whole number, without quotes"),
-          new Advice("text expected", "write it in quotes"),
-          new Advice(
-              "cannot be read",
-              "name the folder of a package; for a new one: kubectl nodewright package init NAME"));
+  private static final Map<String, String> TYPES =
+      Map.of(
+          "object", "write an object: {…}",
+          "array", "write an array: […]",
+          "boolean", "write true or false, without quotes",
+          "integer", "write an integer, without quotes",
+          "text", "put the value in quotes");
 
   private Fix() {}
 
   /// The fix of that finding.
   static String of(Finding finding) {
-    String text = finding.text();
-    if (text.startsWith("required property")) {
-      String field = quoted(text, 0);
-      return "add \"%s\": %s".formatted(field, EXAMPLES.getOrDefault(field, "…"));
-    }
-    if (text.startsWith("unknown mode")) {
-      return likely(quoted(text, 0), Arrays.stream(Mode.values()).map(Mode::word).toList())
-          + "the modes are "
-          + Mode.words();
-    }
-    if (text.startsWith("unknown field")) {
-      String field = finding.pointer().substring(finding.pointer().lastIndexOf('/') + 1);
-      return likely(field, FIELDS) + "otherwise remove it: nothing reads it";
-    }
-    if (text.contains("has steps but")) {
-      return "add a step to \"%s\" that proves what \"%s\" has done"
-          .formatted(quoted(text, 1), quoted(text, 0));
-    }
-    if (text.contains("has no check")) {
-      return "rename its check to %s, so that people find it".formatted(quoted(text, 1));
-    }
-    return ADVICE.stream()
-        .filter(each -> text.contains(each.part()))
-        .map(Advice::fix)
-        .findFirst()
-        .orElse("compare with a new package: kubectl nodewright package init NAME");
+    String subject = finding.subject();
+    return switch (finding.code()) {
+      case CONFIG_UNREADABLE ->
+          "pass a package directory, or create one with: kubectl nodewright package init NAME";
+      case INVALID_JSON ->
+          "use plain JSON in UTF-8, up to 1 MiB: no comments, trailing commas or byte order mark";
+      case SCHEMA_VERSION -> "write \"schema_version\": \"v1\"";
+      case DUPLICATE_KEY -> "remove one of the two";
+      case MISSING_FIELD ->
+          "add \"%s\": %s".formatted(subject, EXAMPLES.getOrDefault(subject, "…"));
+      case UNKNOWN_FIELD -> likely(subject, FIELDS) + "rename or remove the field";
+      case WRONG_TYPE -> TYPES.getOrDefault(subject, "correct the type");
+      case NUL_CHARACTER -> "remove the character \\u0000";
+      case PACKAGE_NAME -> "use a name without \"/\", such as kernel-tune";
+      case PACKAGE_VERSION -> "write three numbers without leading zeros, such as 1.0.0";
+      case CONFIG_KEY -> "use a valid ConfigMap key, without a path";
+      case UNKNOWN_MODE -> likely(subject, MODES) + "the modes are " + Mode.words();
+      case NO_STEPS -> "add steps, starting with \"apply\" and \"apply-check\"";
+      case INTERRUPT_STEPS -> "remove them; interrupts are declared in the NodeWright";
+      case MISSING_CHECK_MODE ->
+          "add a step to \"%1$s-check\" that verifies \"%1$s\"".formatted(subject);
+      case MISSING_CHECK -> "add " + subject + ", unless another check covers this step";
+      case MISPLACED_UPGRADE_STEP -> "write \"upgrade_step\": false, or move it to \"upgrade\"";
+      case UPGRADE_ARGUMENTS -> "write \"arguments\": []; the agent passes both versions";
+      case RETURN_CODES -> "list codes from 0 to 255; usually, write \"returncodes\": [0]";
+      case VARIABLE_NAME -> "use a non-empty name without \"=\"";
+      case STEP_NAME -> "use only letters, digits, \"_\", \"-\" and \".\"";
+      case STEP_PATH -> "put the file below skyhook_dir and use its relative path";
+      case STEP_NOT_FOUND ->
+          "add them below skyhook_dir or correct \"path\" (case-sensitive); if a parent package"
+              + " provides them, pass its image with --base";
+      case STEP_UNREADABLE -> "check the file's name, permissions and symlink target";
+      case STEP_NOT_A_FILE -> "replace it with a copy of the file to run";
+      case NOT_EXECUTABLE -> "chmod 755 " + Shell.quote("skyhook_dir/" + subject);
+      case MISSING_SHEBANG -> "start the file with an interpreter, such as #!/usr/bin/env bash";
+      case BYTE_ORDER_MARK -> REMOVE_MARK;
+      case LINE_ENDINGS -> lineEndings("skyhook_dir/" + subject);
+    };
   }
 
-  private static String quoted(String text, int index) {
-    Matcher matcher = QUOTED.matcher(text);
-    for (int i = 0; i <= index; i++) {
-      if (!matcher.find()) {
-        return "";
-      }
-    }
-    return matcher.group(1);
+  static String lineEndings(String file) {
+    return "sed -i 's/\\r$//' " + Shell.quote(file);
   }
 
   /// Says which of the words is meant, if one is close.
@@ -145,7 +109,7 @@ final class Fix {
     String plain = plain(word);
     return words.stream()
         .filter(each -> distance(plain, plain(each)) <= 2)
-        .findFirst()
+        .min(Comparator.comparingInt(each -> distance(plain, plain(each))))
         .map(each -> "did you mean \"" + each + "\"? ")
         .orElse("");
   }

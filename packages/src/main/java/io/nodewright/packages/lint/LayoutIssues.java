@@ -2,10 +2,11 @@ package io.nodewright.packages.lint;
 
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
+import io.nodewright.agent.config.Step;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -14,14 +15,8 @@ import java.util.stream.Stream;
 /// What lies in a package that should not, what is not there and should be.
 final class LayoutIssues {
 
-  /// What goes into an image (contract 06 §15).
-  private static final Set<String> PARTS =
-      Set.of("config.json", "skyhook_dir", "root_dir", "configmaps");
-
-  /// What a folder has for its author.
-  private static final Pattern BESIDE =
-      Pattern.compile(
-          "[.].*|(?i)(readme|license|changelog|notice|dockerfile|containerfile|make).*");
+  /// A script that lists the directory, or passes it on, reads keys without naming them.
+  private static final Pattern ALL_KEYS = Pattern.compile("configmaps[/\"']*([*\\s;)]|$)");
 
   private LayoutIssues() {}
 
@@ -29,7 +24,7 @@ final class LayoutIssues {
     List<Issue> issues = new ArrayList<>();
     issues.addAll(noWayBack(config));
     issues.addAll(unreadKeys(config, files));
-    issues.addAll(strays(files));
+    issues.addAll(reserved(files));
     return issues;
   }
 
@@ -43,59 +38,53 @@ final class LayoutIssues {
     return List.of(
         new Issue(
             Issue.Level.WARN,
+            "no-uninstall",
             "config.json",
             "/modes",
-            "no uninstall: what the package does stays on the host for ever",
-            "add \"uninstall\" and \"uninstall-check\" with steps that take it back"));
+            "no uninstall: the package's changes cannot be removed from a host",
+            "add \"uninstall\" and \"uninstall-check\" steps that revert them"));
   }
 
   private static List<Issue> unreadKeys(PackageConfig config, PackageFiles files)
       throws IOException {
     List<Issue> issues = new ArrayList<>();
     List<String> keys = config.expectedConfigFiles();
-    for (int i = 0; i < keys.size(); i++) {
-      boolean read = false;
-      for (String name : files.below("skyhook_dir")) {
+    Set<String> unread = new HashSet<>(keys);
+    for (Step step : config.allSteps()) {
+      unread.removeIf((step.arguments() + " " + step.env())::contains);
+    }
+    for (String name : files.paths()) {
+      if (!unread.isEmpty() && !name.equals("config.json")) {
         String text = files.text(name);
-        // A script that takes whatever keys there are names none of them.
-        read |= text.contains(keys.get(i)) || text.matches("(?s).*configmaps/?\"?[*].*");
+        boolean all = ALL_KEYS.matcher(text).find();
+        unread.removeIf(key -> all || text.contains(key));
       }
-      if (!read) {
+    }
+    for (int i = 0; i < keys.size(); i++) {
+      if (unread.contains(keys.get(i))) {
         issues.add(
             new Issue(
                 Issue.Level.WARN,
+                "unused-config-key",
                 "config.json",
                 "/expected_config_files/" + i,
-                "no step reads the key \"%s\", and without it the package is refused"
-                    .formatted(keys.get(i)),
+                "no step reads the key \"%s\", but the package requires it".formatted(keys.get(i)),
                 "remove the key, or read $SKYHOOK_DIR/configmaps/" + keys.get(i)));
       }
     }
     return issues;
   }
 
-  private static List<Issue> strays(PackageFiles files) throws IOException {
-    List<Issue> issues = new ArrayList<>();
-    try (Stream<Path> entries = Files.list(files.folder())) {
-      for (Path entry : (Iterable<Path>) entries.sorted()::iterator) {
-        String name = entry.getFileName().toString();
-        if (name.equals("node-metadata")) {
-          issues.add(
-              stray(name, "the operator puts its own folder of that name there", "remove it"));
-        } else if (!PARTS.contains(name) && !BESIDE.matcher(name).matches()) {
-          issues.add(
-              stray(
-                  name,
-                  "does not become part of the image; only config.json, skyhook_dir, root_dir and"
-                      + " configmaps do",
-                  "move it below skyhook_dir, or remove it"));
-        }
-      }
-    }
-    return issues;
-  }
-
-  private static Issue stray(String name, String problem, String fix) {
-    return new Issue(Issue.Level.WARN, name, "", problem, fix);
+  private static List<Issue> reserved(PackageFiles files) {
+    return Files.exists(files.path("node-metadata"))
+        ? List.of(
+            new Issue(
+                Issue.Level.WARN,
+                "reserved-name",
+                "node-metadata",
+                "",
+                "the operator mounts its own directory here",
+                "rename or remove it"))
+        : List.of();
   }
 }

@@ -4,12 +4,15 @@ import io.nodewright.agent.config.ConfigReader;
 import io.nodewright.agent.config.Examined;
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.validate.PackageValidation;
+import io.nodewright.packages.PackageFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Looks a package over as it lies in a folder.
 public final class Lint {
@@ -21,12 +24,18 @@ public final class Lint {
   /// @param path the package's folder, or its config.json
   /// @throws IOException when a file of it cannot be read
   public static List<Issue> of(Path path) throws IOException {
-    Path folder = Files.isDirectory(path) ? path : path.resolveSibling(".").normalize();
+    Path folder = PackageFolder.directoryOf(path);
     List<Issue> issues = new ArrayList<>(ManifestIssues.of(PackageValidation.of(path)));
     Path config = Files.isDirectory(path) ? path.resolve("config.json") : path;
     if (Files.isRegularFile(config)) {
       PackageFiles files = PackageFiles.of(folder);
-      issues.addAll(ShellIssues.of(files, issues));
+      Set<String> reported =
+          issues.stream()
+              .filter(issue -> issue.level() == Issue.Level.ERROR)
+              .map(Issue::file)
+              .collect(Collectors.toSet());
+      issues.addAll(ShellIssues.of(files, reported));
+      issues.addAll(LinkIssues.of(folder, reported));
       if (issues.stream().noneMatch(ManifestIssues::refuses)) {
         switch (ConfigReader.examine(Files.readAllBytes(config), _ -> true)) {
           case Examined.Refused _ -> {} // told already

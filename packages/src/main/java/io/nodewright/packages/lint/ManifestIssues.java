@@ -1,7 +1,10 @@
 package io.nodewright.packages.lint;
 
 import io.nodewright.agent.config.Finding;
+import io.nodewright.agent.config.FindingCode;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -9,16 +12,25 @@ import java.util.regex.Pattern;
 final class ManifestIssues {
 
   private static final String CONFIG = "config.json";
-  private static final Pattern STEP = Pattern.compile("step \"(?<path>[^\"]+)\" (?<rest>.*)");
+
   private static final Pattern NOT_JSON =
       Pattern.compile("not JSON: line (?<line>[0-9]+), (?<rest>.*)", Pattern.DOTALL);
+
+  private static final Set<FindingCode> FIRST_LINE =
+      EnumSet.of(
+          FindingCode.MISSING_SHEBANG, FindingCode.BYTE_ORDER_MARK, FindingCode.LINE_ENDINGS);
+  private static final Set<FindingCode> STEP_FILE =
+      EnumSet.of(
+          FindingCode.STEP_NOT_A_FILE, FindingCode.STEP_UNREADABLE, FindingCode.NOT_EXECUTABLE);
 
   private ManifestIssues() {}
 
   static List<Issue> of(List<Finding> findings) {
     List<Issue> issues = findings.stream().map(ManifestIssues::issue).toList();
     return issues.stream().anyMatch(ManifestIssues::refuses)
-        ? issues.stream().filter(issue -> !issue.problem().contains("has no check")).toList()
+        ? issues.stream()
+            .filter(issue -> !issue.code().equals(FindingCode.MISSING_CHECK.id()))
+            .toList()
         : issues;
   }
 
@@ -34,19 +46,20 @@ final class ManifestIssues {
           case ERROR -> Issue.Level.ERROR;
           case WARN -> Issue.Level.WARN;
         };
+    String code = finding.code().id();
     String text = finding.text();
+    String fix = Fix.of(finding);
     Matcher json = NOT_JSON.matcher(text);
     if (json.matches()) {
       return new Issue(
-          level, CONFIG, json.group("line"), "not JSON: " + json.group("rest"), Fix.of(finding));
+          level, code, CONFIG, json.group("line"), "not JSON: " + json.group("rest"), fix);
     }
-    Matcher step = STEP.matcher(text);
-    if (step.matches() && finding.pointer().endsWith("/path")) {
-      String file = "skyhook_dir/" + step.group("path");
-      String rest = step.group("rest");
-      String line = rest.contains("\"#!\" line") || rest.contains("line ends") ? "1" : "";
-      return new Issue(level, file, line, rest, Fix.of(finding).replace("FILE", file));
+    boolean firstLine = FIRST_LINE.contains(finding.code());
+    if ((firstLine || STEP_FILE.contains(finding.code())) && !finding.subject().isEmpty()) {
+      String problem = text.replace("step \"" + finding.subject() + "\" ", "");
+      return new Issue(
+          level, code, PackageFiles.ofStep(finding.subject()), firstLine ? "1" : "", problem, fix);
     }
-    return new Issue(level, CONFIG, finding.pointer(), text, Fix.of(finding));
+    return new Issue(level, code, CONFIG, finding.pointer(), text, fix);
   }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.packages.lint;
 
+import io.nodewright.packages.PackageContents;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,12 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /// The files of a package's folder.
 ///
 /// @param folder the package's
-/// @param paths of its regular files, relative, with `/`; what lies below a `.git` is left out
+/// @param paths of its regular files, relative, with `/`
 record PackageFiles(Path folder, SortedSet<String> paths) {
 
   private static final long MOST_READ = 1 << 20;
@@ -23,17 +23,14 @@ record PackageFiles(Path folder, SortedSet<String> paths) {
   }
 
   static PackageFiles of(Path folder) throws IOException {
-    SortedSet<String> paths = new TreeSet<>();
-    try (Stream<Path> all = Files.walk(folder)) {
-      for (Path path : (Iterable<Path>) all::iterator) {
-        String name = folder.relativize(path).toString();
-        boolean file = Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
-        if (file && !name.startsWith(".git/")) {
-          paths.add(name);
-        }
-      }
-    }
+    SortedSet<String> paths = new PackageContents(folder).paths();
+    paths.removeIf(path -> !Files.isRegularFile(folder.resolve(path), LinkOption.NOFOLLOW_LINKS));
     return new PackageFiles(folder, paths);
+  }
+
+  /// The path in the package of a step, however config.json spells it.
+  static String ofStep(String path) {
+    return Path.of("skyhook_dir", path).normalize().toString();
   }
 
   /// The paths below a folder of the package.

@@ -2,6 +2,7 @@ package io.nodewright.packages.lint;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -45,9 +46,21 @@ enum Shell {
   /// The first place where the script does not parse; empty when it does.
   ///
   /// @throws IOException when this computer has no such shell
-  Optional<Fault> parse(Path script) throws IOException {
+  Optional<Fault> parse(String script) throws IOException {
+    Path file = Files.createTempFile("nodewright-lint", ".sh");
+    try {
+      return parse(Files.writeString(file, script, StandardCharsets.ISO_8859_1));
+    } finally {
+      Files.delete(file);
+    }
+  }
+
+  private Optional<Fault> parse(Path script) throws IOException {
+    // -n does not execute shopt, so extended patterns must be enabled here.
+    List<String> command =
+        this == BASH ? List.of(program, "-O", "extglob", "-n") : List.of(program, "-n");
     ProcessBuilder builder =
-        new ProcessBuilder(List.of(program, "-n", script.toString())).redirectErrorStream(true);
+        new ProcessBuilder(command).redirectInput(script.toFile()).redirectErrorStream(true);
     builder.environment().put("LC_ALL", "C"); // its words are read
     builder.environment().keySet().removeAll(List.of("BASH_ENV", "ENV"));
     Process process = builder.start();
@@ -67,5 +80,10 @@ enum Shell {
         matcher.find()
             ? new Fault(matcher.group("line"), matcher.group("what"))
             : new Fault("", line));
+  }
+
+  /// Quotes a file name for a command that the user may paste.
+  static String quote(String word) {
+    return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -1,70 +1,100 @@
 package io.nodewright.packages.lint;
 
+import io.nodewright.agent.config.FindingCode;
+import io.nodewright.agent.report.ByteOrderMark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
-/// Scripts that a shell would not take.
+/// Finds scripts that a shell would reject.
 final class ShellIssues {
+
+  private static final Pattern LAST_COMMAND =
+      Pattern.compile("(?m)^(exit\\b|exec +[^\\s\\d<>&{]).*\\n");
+  private static final int MAX_EXITS = 20;
 
   private ShellIssues() {}
 
-  /// @param known what was found before; a file with Windows line ends is not told of twice
-  static List<Issue> of(PackageFiles files, List<Issue> known) throws IOException {
+  /// @param reported files that already have an error
+  static List<Issue> of(PackageFiles files, Set<String> reported) throws IOException {
     List<Issue> issues = new ArrayList<>();
     for (String name : files.below("skyhook_dir")) {
-      Optional<Shell> shell = Shell.of(name, files.text(name));
-      if (shell.isPresent() && files.isText(name)) {
-        boolean told = known.stream().anyMatch(each -> each.file().equals(name) && lineEnds(each));
-        if (files.text(name).contains("\r\n")) {
-          if (!told) {
-            issues.add(lineEnds(name, files.text(name)));
-          }
-        } else {
-          issues.addAll(syntax(files, name, shell.get()));
-        }
+      String text = files.text(name);
+      Optional<Shell> shell = Shell.of(name, text);
+      if (shell.isEmpty() || reported.contains(name)) {
+        continue;
+      }
+      Optional<String> mark = ByteOrderMark.describe(text);
+      if (mark.isPresent()) {
+        issues.add(error(FindingCode.BYTE_ORDER_MARK.id(), name, "1", mark.get(), Fix.REMOVE_MARK));
+      } else if (files.isText(name)) {
+        check(name, text, shell.get()).ifPresent(issues::add);
       }
     }
     return issues;
   }
 
-  private static boolean lineEnds(Issue issue) {
-    return issue.problem().contains("Windows line ends");
-  }
-
-  private static Issue lineEnds(String name, String text) {
-    long line = text.substring(0, text.indexOf("\r\n")).chars().filter(c -> c == '\n').count() + 1;
-    return new Issue(
-        Issue.Level.ERROR,
-        name,
-        Long.toString(line),
-        "has Windows line ends, which a shell takes for part of its words",
-        "sed -i 's/\\r$//' " + name);
-  }
-
-  private static List<Issue> syntax(PackageFiles files, String name, Shell shell) {
+  private static Optional<Issue> check(String name, String text, Shell shell) {
     try {
-      return shell.parse(files.path(name).toAbsolutePath()).stream()
-          .map(
-              fault ->
-                  new Issue(
-                      Issue.Level.ERROR,
-                      name,
-                      fault.line(),
-                      fault.text(),
-                      "correct what is there or before it; try: %s -n %s"
-                          .formatted(shell.program(), name)))
-          .toList();
+      String script = withoutPayload(text, shell);
+      int crlf = script.indexOf("\r\n");
+      if (crlf < 0) {
+        return syntax(name, script, shell);
+      }
+      String line = Long.toString(script.substring(0, crlf + 2).lines().count());
+      return Optional.of(
+          error(
+              FindingCode.LINE_ENDINGS.id(),
+              name,
+              line,
+              "has Windows line ends",
+              Fix.lineEndings(name)));
     } catch (IOException e) {
-      return List.of(
+      return Optional.of(
           new Issue(
               Issue.Level.WARN,
+              "syntax-unchecked",
               name,
               "",
-              "its syntax was not checked: there is no %s on this computer"
-                  .formatted(shell.program()),
-              "install " + shell.program()));
+              "syntax was not checked: " + e.getMessage(),
+              "install bash and sh"));
     }
+  }
+
+  /// A shell never reads past an unconditional exit, where self-extracting installers keep data.
+  private static String withoutPayload(String text, Shell shell) throws IOException {
+    for (MatchResult exit : LAST_COMMAND.matcher(text).results().limit(MAX_EXITS).toList()) {
+      String script = text.substring(0, exit.end());
+      if (shell.parse(script).isEmpty()) {
+        return script;
+      }
+    }
+    return text;
+  }
+
+  private static Optional<Issue> syntax(String name, String script, Shell shell)
+      throws IOException {
+    Optional<Shell.Fault> fault = shell.parse(script);
+    if (fault.isPresent() && shell == Shell.SH && Shell.BASH.parse(script).isEmpty()) {
+      return Optional.of(
+          new Issue(
+              Issue.Level.WARN,
+              "bash-syntax",
+              name,
+              fault.get().line(),
+              "uses bash syntax, which fails on hosts whose sh is not bash",
+              "start the file with #!/usr/bin/env bash"));
+    }
+    String fix =
+        "correct the syntax; check it with: %s -n %s".formatted(shell.program(), Shell.quote(name));
+    return fault.map(found -> error("shell-syntax", name, found.line(), found.text(), fix));
+  }
+
+  private static Issue error(String code, String name, String line, String problem, String fix) {
+    return new Issue(Issue.Level.ERROR, code, name, line, problem, fix);
   }
 }

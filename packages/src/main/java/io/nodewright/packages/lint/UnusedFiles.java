@@ -1,60 +1,101 @@
 package io.nodewright.packages.lint;
 
 import io.nodewright.agent.config.PackageConfig;
-import io.nodewright.agent.config.Step;
+import io.nodewright.packages.PackageContents;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Files below skyhook_dir that no step uses: none is it, and none names it or a folder that it is
-/// in, neither directly nor by way of other files.
+/// Finds files below `skyhook_dir` that no step mentions, directly or through other files.
+/// Mentioning a directory counts for everything in it.
 final class UnusedFiles {
 
   private static final String FOLDER = "skyhook_dir/";
+  private static final Pattern WORD = Pattern.compile("\\w(?:[\\w.-]*\\w)?");
+
+  /// A glob or a variable in a path can refer to any file.
+  private static final Pattern COMPUTED_PATH =
+      Pattern.compile("(STEP_ROOT|skyhook_dir|\\$0\"?\\))[}\"]*/[\\w.\"-]*[*$]");
+
+  private static final Pattern DOCUMENTATION =
+      Pattern.compile("(?i)/(readme|license|notice)[^/]*$");
 
   private UnusedFiles() {}
 
   static List<Issue> of(PackageConfig config, PackageFiles files) throws IOException {
-    SortedSet<String> left = new TreeSet<>(files.below("skyhook_dir"));
-    Deque<String> toRead = new ArrayDeque<>();
-    for (Step step : config.allSteps()) {
-      if (left.remove(FOLDER + step.path())) {
-        toRead.add(FOLDER + step.path());
+    SortedSet<String> unused = new TreeSet<>(files.below("skyhook_dir"));
+    config.allSteps().forEach(step -> unused.remove(PackageFiles.ofStep(step.path())));
+    unused.removeAll(linkTargets(files.folder().toRealPath()));
+    Deque<String> toRead = new ArrayDeque<>(files.paths());
+    toRead.removeIf(unused::contains);
+    Map<String, List<String>> byWord = index(unused);
+    while (!toRead.isEmpty() && !unused.isEmpty()) {
+      String text = files.text(toRead.remove());
+      if (COMPUTED_PATH.matcher(text).find()) {
+        return List.of();
+      }
+      for (String word : words(text)) {
+        for (String file : Objects.requireNonNullElse(byWord.remove(word), List.<String>of())) {
+          if (unused.remove(file)) {
+            toRead.add(file);
+          }
+        }
       }
     }
-    toRead.add("config.json"); // arguments and variables name files as well
-    while (!toRead.isEmpty()) {
-      String text = files.text(toRead.remove());
-      List<String> named = left.stream().filter(each -> isNamed(each, text)).toList();
-      named.forEach(left::remove);
-      toRead.addAll(named);
-    }
-    List<Issue> issues = new ArrayList<>();
-    for (String name : left) {
-      issues.add(
-          new Issue(
-              Issue.Level.WARN,
-              name,
-              "",
-              "no step uses this file",
-              "remove it, or name it in config.json or in a script"));
-    }
-    return issues;
+    return unused.stream()
+        .filter(DOCUMENTATION.asPredicate().negate())
+        .map(UnusedFiles::issue)
+        .toList();
   }
 
-  private static boolean isNamed(String file, String text) {
-    for (String part : file.substring(FOLDER.length()).split("/", -1)) {
-      if (Pattern.compile("(?<![\\w-])" + Pattern.quote(part) + "(?![\\w-])")
-          .matcher(text)
-          .find()) {
-        return true;
+  private static Set<String> linkTargets(Path folder) throws IOException {
+    Set<String> targets = new HashSet<>();
+    for (String name : new PackageContents(folder).paths()) {
+      Path file = folder.resolve(name);
+      if (Files.isSymbolicLink(file) && Files.exists(file)) {
+        targets.add(folder.relativize(file.toRealPath()).toString());
       }
     }
-    return false;
+    return targets;
+  }
+
+  /// Maps each word of a path to the files that have it, so that each text is scanned once.
+  private static Map<String, List<String>> index(Set<String> files) {
+    Map<String, List<String>> byWord = new HashMap<>();
+    for (String file : files) {
+      String path = file.substring(FOLDER.length());
+      String pythonModule = path.replaceFirst("\\.py$", "");
+      for (String word : words(path + " " + pythonModule)) {
+        byWord.computeIfAbsent(word, _ -> new ArrayList<>()).add(file);
+      }
+    }
+    return byWord;
+  }
+
+  private static List<String> words(String text) {
+    return WORD.matcher(text).results().map(MatchResult::group).toList();
+  }
+
+  private static Issue issue(String name) {
+    return new Issue(
+        Issue.Level.WARN,
+        "unused-file",
+        name,
+        "",
+        "no step uses this file",
+        "remove it, or reference it from config.json or a script");
   }
 }

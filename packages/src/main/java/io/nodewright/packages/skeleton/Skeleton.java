@@ -27,7 +27,7 @@ public record Skeleton(
 
   /// What a name may look like: it becomes the key of a package in a resource, a file name and part
   /// of an image's name.
-  private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,41}[a-z0-9])?");
+  private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9_-]{0,41}[a-z0-9])?");
 
   private static final Pattern VERSION = Pattern.compile("[0-9]+[.][0-9]+[.][0-9]+([-+].+)?");
 
@@ -37,14 +37,15 @@ public record Skeleton(
       throw new IllegalArgumentException(
           "invalid package name \""
               + name
-              + "\": expected up to 43 of a-z, 0-9 and \"-\", a letter first, as in kernel-tune");
+              + "\": use up to 43 lowercase letters, digits, \"-\" and \"_\", starting with a letter");
     }
     if (!VERSION.matcher(version).matches()) {
       throw new IllegalArgumentException(
           "invalid version \"" + version + "\": expected three numbers, as in 1.0.0");
     }
     if (stages.isEmpty()) {
-      throw new IllegalArgumentException("no stage: expected some of " + SkeletonStage.words());
+      throw new IllegalArgumentException(
+          "no stages: expected one or more of " + SkeletonStage.words());
     }
     stages = EnumSet.copyOf(stages);
   }
@@ -93,7 +94,7 @@ public record Skeleton(
   /// @throws IOException when something is in the way, or nothing can be written
   public List<Path> write(Path folder) throws IOException {
     if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS) && !empty(folder)) {
-      throw new IOException(folder + ": is there already; name another with --directory");
+      throw new IOException(folder + ": already exists; choose another path with --directory");
     }
     List<Path> written = new ArrayList<>();
     for (var file : files(folder.toString()).entrySet()) {
@@ -172,10 +173,16 @@ public record Skeleton(
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8)
           .replace("@NAME@", name)
-          .replace("@KEY@", name)
+          .replace("@KEY@", key())
           .replace("@VERSION@", version);
     } catch (IOException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /// The key in `spec.packages`, which has 2 to 43 characters, no underscore, and ends in a letter.
+  private String key() {
+    String key = name.replace('_', '-');
+    return key.matches(".+[a-z]") ? key : key.substring(0, Math.min(key.length(), 39)) + "-pkg";
   }
 }

@@ -1,9 +1,13 @@
 package io.nodewright.packages.trial;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /// The agent of this program's class path, as a program of its own.
@@ -14,7 +18,16 @@ final class AgentProgram {
   /// One class of each jar that the agent needs.
   private static final List<String> NEEDED = List.of(MAIN, "tools.jackson.core.JsonParser");
 
+  private static final String LAUNCHER = "agent-launcher.sh";
+
   private AgentProgram() {}
+
+  /// Installs the entry point of the agent image in the root of the trial's container.
+  static void installLauncher(Path container) throws IOException {
+    try (InputStream in = AgentProgram.class.getResourceAsStream("/" + LAUNCHER)) {
+      Files.copy(Objects.requireNonNull(in, LAUNCHER), container.resolve(LAUNCHER));
+    }
+  }
 
   /// What has to be shown in the container, as pairs: a jar or folder of this computer, and its
   /// name below `/opt/agent`.
@@ -35,6 +48,9 @@ final class AgentProgram {
       names.add("/opt/agent/" + pairs.get(i));
     }
     return List.of(
+        "/bin/bash",
+        "-p",
+        "/" + LAUNCHER,
         "/opt/java/bin/java",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",

@@ -1,9 +1,11 @@
 package io.nodewright.packages.trial;
 
+import io.nodewright.packages.ConfinedTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -30,7 +32,53 @@ final class HostSeed {
 
   private static final List<String> MERGED = List.of("bin", "sbin", "lib", "lib64", "lib32");
 
+  /// Drop-in directories that packages can expect on any systemd distribution.
+  private static final List<String> ETC_DIRECTORIES =
+      List.of(
+          "cron.d",
+          "default",
+          "init.d",
+          "ld.so.conf.d",
+          "logrotate.d",
+          "modprobe.d",
+          "modules-load.d",
+          "profile.d",
+          "security/limits.d",
+          "ssh/sshd_config.d",
+          "ssl/certs",
+          "sudoers.d",
+          "sysctl.d",
+          "systemd/system",
+          "tmpfiles.d",
+          "udev/rules.d");
+
   private HostSeed() {}
+
+  /// Copies the files of `seed` to the host of the trial in `work`, before that host starts.
+  static void overlay(Path seed, Path work) throws IOException {
+    Path source = seed.toRealPath();
+    if (!Files.isDirectory(source)) {
+      throw new NotDirectoryException(seed.toString());
+    }
+    ConfinedTree tree = new ConfinedTree(work);
+    try (Stream<Path> all = Files.walk(source)) {
+      for (Path each : all.skip(1).toList()) {
+        Path path = source.relativize(each);
+        // Top-level directories are mount points, or already link to /usr.
+        if (path.getNameCount() > 1
+            || !Files.exists(work.resolve("host").resolve(path), LinkOption.NOFOLLOW_LINKS)) {
+          tree.copy(each, location(path));
+        }
+      }
+    }
+  }
+
+  private static String location(Path path) {
+    if (path.startsWith("usr")) {
+      return "usr/upper/" + Path.of("usr").relativize(path);
+    }
+    return (MERGED.contains(path.getName(0).toString()) ? "usr/upper/" : "host/") + path;
+  }
 
   /// Fills `root`.
   static void plant(Path root) throws IOException {
@@ -64,10 +112,18 @@ final class HostSeed {
         Files.createSymbolicLink(root.resolve(name), Path.of("usr", name));
       }
     }
-    Path etc = root.resolve("etc");
+    plantEtc(root.resolve("etc"));
+  }
+
+  private static void plantEtc(Path etc) throws IOException {
     for (String name : COPIED) {
       copy(Path.of("/etc", name), etc.resolve(name));
     }
+    for (String name : ETC_DIRECTORIES) {
+      new ConfinedTree(etc).directory(name, 0755);
+    }
+    // Makes restartAllServices use the stand-in for `service` on every distribution.
+    Files.writeString(etc.resolve("init.d/procps"), "");
     Files.writeString(etc.resolve("hostname"), "trial\n");
     Files.writeString(etc.resolve("hosts"), "127.0.0.1 localhost\n127.0.1.1 trial\n");
     Files.writeString(etc.resolve("fstab"), "");

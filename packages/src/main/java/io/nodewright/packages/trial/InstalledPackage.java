@@ -1,18 +1,16 @@
 package io.nodewright.packages.trial;
 
 import io.nodewright.agent.json.JsonText;
+import io.nodewright.packages.ConfinedTree;
 import io.nodewright.packages.PackageFolder;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// A package in its directory on the host, as the copy container leaves it (contract 06 §1, §15).
 ///
@@ -41,18 +39,11 @@ record InstalledPackage(Path host, PackageFolder source) {
 
   /// Copies it, with what the operator puts beside it.
   void install(Map<String, String> config, Map<String, String> labels) throws IOException {
-    Path target = below(copy());
-    for (String part : PackageFolder.PARTS) {
-      Path from = source.folder().resolve(part);
-      if (Files.exists(from, LinkOption.NOFOLLOW_LINKS)) {
-        copyAll(from, target.resolve(part));
-      }
-    }
-    Path metadata = Files.createDirectories(target.resolve("node-metadata"));
-    Files.writeString(metadata.resolve("labels.json"), json(labels));
-    Files.writeString(metadata.resolve("annotations.json"), "{}");
-    Files.writeString(
-        metadata.resolve("packages.json"),
+    source.contents().copyTo(new ConfinedTree(host), copy().substring(1));
+    write("node-metadata/labels.json", json(labels));
+    write("node-metadata/annotations.json", "{}");
+    write(
+        "node-metadata/packages.json",
         "{\"agentVersion\":\"trial\",\"packages\":{%s:{\"name\":%s,\"version\":%s}}}"
             .formatted(quoted(key()), quoted(key()), quoted(version())));
     configure(config);
@@ -60,9 +51,9 @@ record InstalledPackage(Path host, PackageFolder source) {
 
   /// Writes keys of the configMap.
   void configure(Map<String, String> config) throws IOException {
-    Path folder = Files.createDirectories(below(copy() + "/configmaps"));
+    new ConfinedTree(host).directory(copy().substring(1) + "/configmaps", 0755);
     for (var key : config.entrySet()) {
-      Files.writeString(folder.resolve(key.getKey()), key.getValue());
+      write("configmaps/" + key.getKey(), key.getValue());
     }
   }
 
@@ -86,7 +77,8 @@ record InstalledPackage(Path host, PackageFolder source) {
   /// What the operator sets for the agent.
   Map<String, String> environment(Map<String, String> ofPackage, String generation) {
     Map<String, String> all = new TreeMap<>(ofPackage);
-    all.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+    all.putIfAbsent("LANG", "C.UTF-8"); // as in the agent image
+    all.putIfAbsent("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
     all.put(
         "SKYHOOK_RESOURCE_ID",
         "%s-trial-%s_%s_%s".formatted(NODEWRIGHT, generation, key(), version()));
@@ -97,27 +89,8 @@ record InstalledPackage(Path host, PackageFolder source) {
     return all;
   }
 
-  private Path below(String path) {
-    return host.resolve(path.substring(1));
-  }
-
-  private static void copyAll(Path from, Path to) throws IOException {
-    try (Stream<Path> all = Files.walk(from)) {
-      for (Path each : (Iterable<Path>) all::iterator) {
-        Path copy = to.resolve(from.relativize(each).toString()).normalize();
-        if (Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS)) {
-          Files.createDirectories(copy);
-        } else {
-          Files.createDirectories(copy.getParent());
-          Files.copy(
-              each,
-              copy,
-              StandardCopyOption.REPLACE_EXISTING,
-              StandardCopyOption.COPY_ATTRIBUTES,
-              LinkOption.NOFOLLOW_LINKS);
-        }
-      }
-    }
+  private void write(String path, String text) throws IOException {
+    Files.writeString(new ConfinedTree(host).clear(copy().substring(1) + "/" + path), text);
   }
 
   private static String json(Map<String, String> map) {

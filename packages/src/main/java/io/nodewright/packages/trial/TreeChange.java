@@ -10,7 +10,7 @@ import java.util.List;
 /// @param detail what there is to say, may be empty
 public record TreeChange(Kind kind, String path, String detail) {
 
-  private static final String ANEW = "written anew with the same content";
+  private static final String ANEW = "rewritten with the same content";
 
   /// How it changed.
   public enum Kind {
@@ -63,7 +63,7 @@ public record TreeChange(Kind kind, String path, String detail) {
           entry.size() + (entry.size() == 1 ? " byte, mode " : " bytes, mode ") + entry.mode();
       case FOLDER, FOLDER_ANEW -> "mode " + entry.mode();
       case LINK -> "-> " + entry.content();
-      case OTHER -> "neither file, folder nor link";
+      case OTHER -> "special file";
       case GONE -> "";
     };
   }
@@ -77,7 +77,7 @@ public record TreeChange(Kind kind, String path, String detail) {
       parts.add(
           after.kind() == TreeEntry.Kind.LINK
               ? before.content() + " -> " + after.content()
-              : "other content");
+              : "content changed");
     }
     if (!before.mode().equals(after.mode())) {
       parts.add("mode " + before.mode() + ", then " + after.mode());
@@ -92,7 +92,7 @@ public record TreeChange(Kind kind, String path, String detail) {
     return switch (kind) {
       case FILE -> "file";
       case FOLDER -> "folder";
-      case FOLDER_ANEW -> "folder without what was in it";
+      case FOLDER_ANEW -> "recreated folder";
       case LINK -> "link";
       case OTHER -> "special file";
       case GONE -> "nothing";

@@ -32,7 +32,7 @@ public final class Trial {
     for (PackageFolder each : all) {
       requireConfig(new InstalledPackage(work, each));
     }
-    try (TrialHost host = TrialHost.start(work)) {
+    try (TrialHost host = TrialHost.start(work, plan.seeds())) {
       boolean lived =
           !(plan.wants("apply") || plan.wants("config")) || life(new TriedStages(host, plan));
       if (lived && !plan.before().isEmpty() && plan.wants("upgrade")) {
@@ -46,7 +46,7 @@ public final class Trial {
     List<String> missing = installed.missing(plan.config());
     if (!missing.isEmpty()) {
       throw new IOException(
-          "%s expects the config keys %s; give them with --config KEY=VALUE or --config-file KEY=FILE"
+          "%s expects the config keys %s; pass them with --config KEY=VALUE or --config-file KEY=FILE"
               .formatted(installed.source().folder(), String.join(", ", missing)));
     }
   }
@@ -70,7 +70,7 @@ public final class Trial {
         && plan.change().isEmpty()) {
       // Nothing that could change is known.
     } else if (plan.change().isEmpty()) {
-      leaveOut("config", "config change", "give other values with --change KEY=VALUE");
+      leaveOut("config", "config change", "pass new values with --change KEY=VALUE");
     } else if (plan.wants("config")) {
       on.configure(plan.change());
       if (!tell("config", on.stage("config change", "config"))) {
@@ -78,7 +78,7 @@ public final class Trial {
       }
     }
     if (plan.before().isEmpty() && on.has("upgrade")) {
-      leaveOut("upgrade", "upgrade", "give an older version with --upgrade-from FOLDER");
+      leaveOut("upgrade", "upgrade", "pass an older version with --upgrade-from FOLDER");
     }
     return tell("uninstall", on.uninstall("uninstall", before));
   }
@@ -86,7 +86,7 @@ public final class Trial {
   private boolean interrupted(TriedStages on) throws IOException {
     if (plan.interrupt().isEmpty()) {
       if (on.has("post-interrupt")) {
-        leaveOut("post-interrupt", "post-interrupt", "give an interrupt with --interrupt TYPE");
+        leaveOut("post-interrupt", "post-interrupt", "pass an interrupt with --interrupt TYPE");
       }
       return true;
     }

@@ -1,11 +1,13 @@
 package io.nodewright.packages.trial;
 
+import io.nodewright.packages.ConfinedTree;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import java.util.concurrent.TimeoutException;
 /// A throw-away host: a folder in namespaces of its own, and the agent's container on it.
 final class TrialHost implements AutoCloseable {
 
+  private static final int OUTPUT_LIMIT = 64 * 1024;
   private static final Duration UP_WITHIN = Duration.ofSeconds(30);
 
   private final Path work;
@@ -42,12 +45,16 @@ final class TrialHost implements AutoCloseable {
   ///
   /// @param work an empty folder
   /// @throws IOException when this computer does not let us; the text says what to do
-  static TrialHost start(Path work) throws IOException {
+  static TrialHost start(Path work, List<Path> seeds) throws IOException {
     HostSeed.plant(Files.createDirectories(work.resolve("host")));
     HostSeed.plant(Files.createDirectories(work.resolve("container")));
     HostSeed.standIns(work.resolve("usr/upper/local/sbin"));
     Files.createDirectories(work.resolve("runs"));
     Files.createDirectories(work.resolve("host/run/trial"));
+    for (Path seed : seeds) {
+      HostSeed.overlay(seed, work);
+    }
+    AgentProgram.installLauncher(work.resolve("container"));
     Path script = work.resolve("host.sh");
     try (InputStream in = TrialHost.class.getResourceAsStream("host.sh")) {
       if (in == null) {
@@ -92,14 +99,14 @@ final class TrialHost implements AutoCloseable {
       say("go");
       String line = answer(UP_WITHIN);
       if (!line.equals("READY")) {
-        throw new IOException("said " + line);
+        throw new IOException("unexpected output: " + line);
       }
     } catch (IOException e) {
       process.destroyForcibly();
       process.onExit().join();
       String errors = Files.readString(work.resolve("errors")).strip();
       throw new IOException(
-          "the host of the trial does not come up: "
+          "failed to start the trial host: "
               + (errors.isEmpty() ? e.getMessage() : errors.lines().toList().getLast())
               + (errors.isEmpty() ? "" : UserIds.advice()));
     }
@@ -121,7 +128,7 @@ final class TrialHost implements AutoCloseable {
   /// @throws IOException when it takes longer; the host is gone then
   Ran agent(Map<String, String> environment, List<String> arguments, Duration patience)
       throws IOException {
-    List<String> words = new ArrayList<>(List.of("/usr/bin/env", "-i"));
+    List<String> words = new ArrayList<>(List.of("/usr/bin/env", "-i", "--"));
     environment.forEach((name, value) -> words.add(name + "=" + value));
     words.addAll(AgentProgram.command());
     words.addAll(arguments);
@@ -131,7 +138,7 @@ final class TrialHost implements AutoCloseable {
     say(name);
     String code = answer(patience);
     if (!code.matches("[0-9]+")) {
-      throw new IOException("the host of the trial has ended: " + text(work.resolve("errors")));
+      throw new IOException("the trial host exited: " + text(work.resolve("errors")));
     }
     return new Ran(
         Integer.parseInt(code), text(run.resolve("stdout")), text(run.resolve("stderr")));
@@ -139,17 +146,23 @@ final class TrialHost implements AutoCloseable {
 
   /// The calls to stand-ins since it was asked last.
   List<String> calls() throws IOException {
-    Path calls = root().resolve("run/trial/calls");
-    if (!Files.exists(calls)) {
+    Path calls = new ConfinedTree(root()).resolve("run/trial/calls");
+    if (!Files.isRegularFile(calls, LinkOption.NOFOLLOW_LINKS)) {
       return List.of();
     }
-    List<String> lines = Files.readAllLines(calls);
+    List<String> lines = text(calls).lines().toList();
     Files.delete(calls);
     return lines;
   }
 
+  /// The end of a file, since a step may print more than fits in memory.
   private static String text(Path file) throws IOException {
-    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    long skipped = Math.max(0, Files.size(file) - OUTPUT_LIMIT);
+    try (InputStream in = Files.newInputStream(file)) {
+      in.skipNBytes(skipped);
+      String tail = new String(in.readNBytes(OUTPUT_LIMIT), StandardCharsets.UTF_8);
+      return skipped == 0 ? tail : "[" + skipped + " earlier bytes omitted]\n" + tail;
+    }
   }
 
   private void say(String line) throws IOException {
@@ -172,7 +185,7 @@ final class TrialHost implements AutoCloseable {
       return line.get(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       process.destroyForcibly();
-      throw new IOException("took longer than " + patience.toSeconds() + " s, and was ended");
+      throw new IOException("the stage timed out after " + patience.toSeconds() + " s");
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause());
     } catch (InterruptedException e) {

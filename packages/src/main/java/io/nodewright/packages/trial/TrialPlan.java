@@ -1,6 +1,8 @@
 package io.nodewright.packages.trial;
 
+import io.nodewright.agent.validate.PackageValidation;
 import io.nodewright.packages.PackageFolder;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.TreeSet;
 ///   empty for none
 /// @param stages the stages to try, by their words; empty for all
 /// @param patience how long one run of the agent may take
+/// @param seeds directories whose files are copied to the host before the first stage
 public record TrialPlan(
     PackageFolder tried,
     List<PackageFolder> before,
@@ -31,9 +34,13 @@ public record TrialPlan(
     SortedMap<String, String> environment,
     String interrupt,
     Set<String> stages,
-    Duration patience) {
+    Duration patience,
+    List<Path> seeds) {
 
   public TrialPlan {
+    config.keySet().forEach(TrialPlan::requireKey);
+    change.keySet().forEach(TrialPlan::requireKey);
+    seeds = List.copyOf(seeds);
     before = List.copyOf(before);
     config = copy(config);
     change = copy(change);
@@ -48,5 +55,15 @@ public record TrialPlan(
 
   boolean wants(String stage) {
     return stages.isEmpty() || stages.contains(stage);
+  }
+
+  private static void requireKey(String key) {
+    if (!PackageValidation.isConfigMapKey(key)) {
+      throw new IllegalArgumentException(
+          "invalid config key \""
+              + key
+              + "\": use only letters, digits, \"-\", \"_\" and \".\"; to read a value from a file,"
+              + " use --config-file KEY=FILE");
+    }
   }
 }

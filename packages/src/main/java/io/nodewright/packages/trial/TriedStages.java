@@ -89,7 +89,7 @@ final class TriedStages {
       return outcome.changes().isEmpty()
           ? outcome
           : notClean(
-              outcome, "a second run is to change nothing: leave alone what is equal already");
+              outcome, "not idempotent: a second run must not rewrite files that are up to date");
     };
   }
 
@@ -105,7 +105,7 @@ final class TriedStages {
       if (left.isEmpty()) {
         return outcome;
       }
-      StringBuilder text = new StringBuilder("the host is not as it was before:\n");
+      StringBuilder text = new StringBuilder("uninstall did not restore the host:\n");
       left.forEach(change -> text.append(change.line()).append('\n'));
       return notClean(outcome, text.toString());
     };

@@ -63,7 +63,7 @@ final class UserIds {
     while (namespace(there, ours).equals(ours)) {
       if (!process.isAlive() || Instant.now().isAfter(end)) {
         throw new IOException(
-            "a trial needs a user namespace, and this computer gives none" + advice());
+            "package run needs user namespaces, which are disabled on this machine" + advice());
       }
       Thread.onSpinWait();
     }

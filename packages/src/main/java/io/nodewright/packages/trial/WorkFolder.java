@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// A folder for one trial.
 ///
 /// @param path where it is
-public record WorkFolder(Path path) {
+public record WorkFolder(Path path) implements AutoCloseable {
 
   /// Makes an empty one.
   ///
@@ -28,6 +28,11 @@ public record WorkFolder(Path path) {
   /// Removes it with all that is in it; links are not followed.
   public void remove() throws IOException {
     Files.walkFileTree(path, new Removal());
+  }
+
+  @Override
+  public void close() throws IOException {
+    remove();
   }
 
   private static final class Removal extends SimpleFileVisitor<Path> {

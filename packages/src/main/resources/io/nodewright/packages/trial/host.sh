@@ -15,7 +15,7 @@ umask 022
 work=$1 java=$2
 shift 2
 host=$work/host container=$work/container
-trap 'echo "cannot be set up: line $LINENO: $BASH_COMMAND" >&2' ERR
+trap 'echo "setup failed at line $LINENO: $BASH_COMMAND" >&2' ERR
 
 # show SOURCE TARGET: a folder or file of this computer, for reading. Making it read-only can be
 # refused where the source's own mount has flags that cannot be given up.
@@ -65,7 +65,7 @@ mkdir -p "$work/usr/upper" "$work/usr/work" "$host/usr" "$container/runs" "$cont
 mount --bind "$host" "$host"
 mount -t overlay overlay "$host/usr" \
   -o "lowerdir=/usr,upperdir=$work/usr/upper,workdir=$work/usr/work,userxattr" || {
-  echo "$work is on a file system that cannot carry an overlay; name a folder of another with --work" >&2
+  echo "$work is on a file system that does not support overlayfs; choose another directory with --work" >&2
   exit 1
 }
 devices "$host"

@@ -1,6 +1,7 @@
 package io.nodewright.packages.image;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,10 +11,12 @@ import io.nodewright.oci.image.Architecture;
 import io.nodewright.oci.image.ImageArchive;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
+import io.nodewright.oci.layer.PackedLayer;
 import io.nodewright.oci.layer.Packing;
 import io.nodewright.oci.layer.TarReader;
 import io.nodewright.oci.registry.Credentials;
 import io.nodewright.oci.registry.Pull;
+import io.nodewright.packages.ConfinedTree;
 import io.nodewright.packages.PackageFolder;
 import io.nodewright.packages.skeleton.Skeleton;
 import io.nodewright.packages.skeleton.SkeletonInterrupt;
@@ -74,7 +77,9 @@ class PackageImageTest {
 
   private ImageLayout build(Path source, Path onto, String to) throws IOException {
     return new PackageImage(
-            PackageFolder.read(source), new BaseImage.Image(onto), "team/demo:1.0.0")
+            PackageFolder.read(source),
+            new BaseImage.Image(onto).fetch(Architecture.here(), folder),
+            "team/demo:1.0.0")
         .layout(folder.resolve(to), Files.createTempDirectory(folder, "work"));
   }
 
@@ -87,7 +92,7 @@ class PackageImageTest {
       for (Path path : (Iterable<Path>) all::iterator) {
         boolean program = Files.isDirectory(path) || Files.isExecutable(path);
         Files.setPosixFilePermissions(
-            path, PosixFilePermissions.fromString(program ? "rwx------" : "rw-rw----"));
+            path, PosixFilePermissions.fromString(program ? "rwxrwxr-x" : "rw-rw-r--"));
         Files.setLastModifiedTime(path, FileTime.from(Instant.EPOCH));
       }
     }
@@ -105,11 +110,10 @@ class PackageImageTest {
   }
 
   @Test
-  @DisplayName(
-      "the image is the base with the package's parts on top, and nothing else of its folder")
+  @DisplayName("the image is the base with the package's parts on top, without top-level dotfiles")
   void content() throws IOException {
     Path source = aPackage("one");
-    Files.writeString(source.resolve("notes.txt"), "mine");
+    Files.writeString(source.resolve(".notes"), "mine");
     ImageLayout image = build(source, base.folder(), "image");
     assertEquals(2, image.layers().size());
     assertEquals(base.layers().getFirst(), image.layers().getFirst());
@@ -135,26 +139,37 @@ class PackageImageTest {
     Path bare = base("bare", Architecture.here(), "bin/sh", "bin/mkdir").folder();
     IOException refused = assertThrows(IOException.class, () -> build(source, bare, "a"));
     assertTrue(
-        String.valueOf(refused.getMessage()).contains("has no /bin/cp, and without it a node"),
+        String.valueOf(refused.getMessage()).contains("has no /bin/cp, which nodes need"),
         refused::toString);
     Path foreign = base("foreign", "s390x", "bin/sh", "bin/mkdir", "bin/cp").folder();
     IOException other = assertThrows(IOException.class, () -> build(source, foreign, "b"));
     assertTrue(
         String.valueOf(other.getMessage())
-            .endsWith("has no image for linux/" + Architecture.here()),
+            .contains("has no image for linux/" + Architecture.here()),
         other::toString);
   }
 
   @Test
-  @DisplayName("a base that holds a package is refused: the files of both would be mixed")
-  void aPackageForABase() throws IOException {
-    Path source = aPackage("one");
-    build(source, base.folder(), "built");
-    IOException refused =
-        assertThrows(IOException.class, () -> build(source, folder.resolve("built"), "again"));
-    assertTrue(
-        String.valueOf(refused.getMessage()).contains("built: holds a package already"),
-        refused::toString);
+  void parentWhiteoutsAreApplied() throws IOException {
+    ImageLayout parent = build(aPackage("one"), base.folder(), "built");
+    Path steps = Files.createDirectories(folder.resolve("top/skyhook-package/skyhook_dir"));
+    for (String name : List.of(".wh.apply.sh", "lib/+new", "lib/.wh..wh..opq")) {
+      Files.createFile(new ConfinedTree(steps).clear(name));
+    }
+    PackedLayer top =
+        Packing.pack("top", folder.resolve("top"), _ -> true, folder.resolve("top.layer"));
+    ImageLayout image =
+        parent.extended(folder.resolve("both"), "a:1", Architecture.here(), Map.of(), top);
+
+    Path merged =
+        new BaseLayers("a:1", image, Architecture.here())
+            .merge(Files.createDirectory(folder.resolve("child")), folder)
+            .resolve("skyhook_dir");
+
+    assertTrue(Files.exists(merged.resolve("config.sh")));
+    assertTrue(Files.exists(merged.resolve("lib/+new")));
+    assertFalse(Files.exists(merged.resolve("apply.sh")));
+    assertFalse(Files.exists(merged.resolve("lib/common.sh")));
   }
 
   @Test
@@ -163,7 +178,7 @@ class PackageImageTest {
     ImageLayout image =
         new PackageImage(
                 PackageFolder.read(aPackage("one")),
-                new BaseImage.ThisComputer(),
+                new BaseImage.ThisComputer().fetch(Architecture.here(), folder),
                 "team/demo:1.0.0")
             .layout(folder.resolve("image"), Files.createTempDirectory(folder, "work"));
     SortedSet<String> paths = new TreeSet<>();
@@ -195,7 +210,7 @@ class PackageImageTest {
     ImageLayout image =
         new PackageImage(
                 PackageFolder.read(aPackage("one")),
-                new BaseImage.ThisComputer(),
+                new BaseImage.ThisComputer().fetch(Architecture.here(), folder),
                 "team/demo:1.0.0")
             .layout(folder.resolve("image"), Files.createTempDirectory(folder, "work"));
     StringBuilder script = new StringBuilder("set -e; mkdir root; ");

@@ -76,7 +76,7 @@ class BrokenPackagesTest {
             "B15 a comma too many",
             config("\"v1\",", "\"v1\",,"),
             "ERROR config.json:2: not JSON: column",
-            "correct that place"),
+            "trailing commas"),
         fault(
             "B17 no schema version",
             config("  \"schema_version\": \"v1\",\n", ""),
@@ -154,11 +154,11 @@ class BrokenPackagesTest {
             "B34 a step whose file is not there",
             config(apply, "\"path\": \"Apply.sh\""),
             "ERROR config.json: step files not found: Apply.sh",
-            "upper and lower case count"),
+            "case-sensitive"),
         fault(
             "B44 a key twice",
             config("  \"modes\"", "  \"package_name\": \"demo\",\n  \"modes\""),
-            "ERROR config.json /package_name: the key stands twice",
+            "ERROR config.json /package_name: duplicate key",
             "remove one"),
         fault(
             "B45 a field nobody knows",
@@ -229,7 +229,7 @@ class BrokenPackagesTest {
         fault(
             "a check that looks at nothing",
             script("apply_check.sh", "#!/bin/bash\n# later\necho fine\nexit 0\n"),
-            "WARN skyhook_dir/apply_check.sh: this check looks at nothing",
+            "WARN skyhook_dir/apply_check.sh: this check tests nothing",
             "exit 1"),
         fault(
             "a check whose finding is lost",
@@ -248,14 +248,9 @@ class BrokenPackagesTest {
             "WARN skyhook_dir/old_apply.sh: no step uses this file",
             "remove it"),
         fault(
-            "a file that does not become part of the image",
-            folder -> Files.writeString(folder.resolve("extra.conf"), "a = b\n"),
-            "WARN extra.conf: does not become part of the image",
-            "below skyhook_dir"),
-        fault(
             "a folder that the operator overwrites",
             folder -> Files.createDirectory(folder.resolve("node-metadata")),
-            "WARN node-metadata: the operator puts its own",
+            "WARN node-metadata: the operator mounts its own",
             "remove it"));
   }
 
@@ -280,7 +275,7 @@ class BrokenPackagesTest {
             .anyMatch(
                 issue ->
                     issue.problem().equals("mode \"apply\" has steps but \"apply-check\" has none")
-                        && issue.fix().contains("proves what \"apply\" has done")));
+                        && issue.fix().contains("verifies \"apply\"")));
 
     Files.writeString(config, good.replaceAll("(?s)\"uninstall\": .*", "\"uninstall\": []\n}}\n"));
     assertTrue(

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -56,7 +57,7 @@ class SkeletonTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "A", "a_b", "1a", "a/b", "a-", "../a"})
+  @ValueSource(strings = {"", "A", "1a", "a/b", "a-", "../a"})
   @DisplayName("names that could not be a package's key, a file or an image")
   void names(String name) {
     assertThrows(
@@ -83,5 +84,13 @@ class SkeletonTest {
     for (String wrong : List.of("service", "service:", "restart", "service:a b")) {
       assertThrows(IllegalArgumentException.class, () -> SkeletonInterrupt.parse(wrong));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"tune-h100,tune-h100-pkg", "my_tuning,my-tuning", "a,a-pkg"})
+  void readmeUsesAKeyThatTheCrdAccepts(String name, String key) {
+    Skeleton skeleton =
+        new Skeleton(name, "1.0.0", EnumSet.of(SkeletonStage.APPLY), new SkeletonInterrupt.None());
+    assertTrue(skeleton.files(name).getOrDefault("README.md", "").contains("  " + key + ":\n"));
   }
 }

@@ -72,7 +72,8 @@ class TrialTest {
                   new TreeMap<>(NONE),
                   SkeletonInterrupt.parse("reboot").wire(),
                   Set.of(stages),
-                  Duration.ofMinutes(1)),
+                  Duration.ofMinutes(1),
+                  List.of()),
               outcomes::add)
           .run(work.path());
     } finally {
@@ -114,7 +115,7 @@ class TrialTest {
         changes("config").contains("+ /etc/demo/settings  13 bytes, mode 0644"),
         changes("config")::toString);
     assertEquals(List.of(), changes("config again"));
-    assertEquals(List.of("~ /etc/demo/settings  other content"), changes("config change"));
+    assertEquals(List.of("~ /etc/demo/settings  content changed"), changes("config change"));
     assertEquals(List.of("reboot"), outcome("interrupt").calls());
     assertTrue(changes("uninstall").contains("- /etc/demo/"), changes("uninstall")::toString);
   }
@@ -139,7 +140,7 @@ class TrialTest {
     assertFalse(run(List.of(), NONE, "apply"));
     assertEquals(StageOutcome.Verdict.NOT_CLEAN, outcome("apply again").verdict());
     assertEquals(
-        List.of("~ /etc/demo-again  written anew with the same content"), changes("apply again"));
+        List.of("~ /etc/demo-again  rewritten with the same content"), changes("apply again"));
   }
 
   @Test
@@ -176,7 +177,7 @@ class TrialTest {
     run(List.of(), NONE, "apply");
     assertEquals(StageOutcome.Verdict.PASSED, outcome("apply").verdict(), outcomes::toString);
     assertTrue(
-        changes("apply").contains("~ /proc/sys/vm/swappiness  other content"),
+        changes("apply").contains("~ /proc/sys/vm/swappiness  content changed"),
         changes("apply")::toString);
     assertEquals(before, Files.readString(Path.of("/proc/sys/vm/swappiness")));
   }
@@ -191,7 +192,7 @@ class TrialTest {
     assertTrue(
         String.valueOf(refused.getMessage())
             .endsWith(
-                "expects the config keys more; give them with --config KEY=VALUE or"
+                "expects the config keys more; pass them with --config KEY=VALUE or"
                     + " --config-file KEY=FILE"),
         refused::toString);
   }

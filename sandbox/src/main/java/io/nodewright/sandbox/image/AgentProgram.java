@@ -2,11 +2,14 @@ package io.nodewright.sandbox.image;
 
 import io.nodewright.sandbox.process.FolderCopy;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /// The agent of this build as a program of an image.
@@ -26,6 +29,9 @@ final class AgentProgram {
           "-XX:-UsePerfData",
           "-Xmx48m",
           "--enable-native-access=ALL-UNNAMED");
+
+  /// The entry point of the agent image. Earlier releases have none.
+  private static final String LAUNCHER = "agent-launcher.sh";
 
   private AgentProgram() {}
 
@@ -47,7 +53,17 @@ final class AgentProgram {
       jars.add(copy);
     }
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    List<String> start = new ArrayList<>(List.of("/opt/java/bin/java"));
+    List<String> start = new ArrayList<>();
+    if (classPath.equals(currentBuild())) {
+      try (InputStream in = AgentProgram.class.getResourceAsStream("/" + LAUNCHER)) {
+        Files.copy(
+            Objects.requireNonNull(in, LAUNCHER),
+            folder.resolve(LAUNCHER),
+            StandardCopyOption.REPLACE_EXISTING);
+      }
+      start.addAll(List.of("/bin/bash", "-p", "/" + FOLDER + "/" + LAUNCHER));
+    }
+    start.add("/opt/java/bin/java");
     start.addAll(FLAGS);
     for (Path cache : AgentCache.of(keep, command(java), jars)) {
       FolderCopy.of(cache, folder.resolve("agent.aot"));

@@ -1,7 +1,5 @@
 package io.nodewright.sandbox.image;
 
-import io.nodewright.sandbox.archive.TarEntry;
-import io.nodewright.sandbox.archive.TarReader;
 import io.nodewright.sandbox.process.FolderRemoval;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,8 +8,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /// Lays one layer of an image over those below it.
 ///
@@ -34,14 +33,14 @@ final class LayerUnpacking {
   ///
   /// @throws IOException when it is damaged, or a path of it leads out of the root
   void unpack(InputStream in) throws IOException {
-    TarReader tar = new TarReader(in);
-    for (Optional<TarEntry> entry = tar.next(); entry.isPresent(); entry = tar.next()) {
-      place(entry.get(), tar);
+    TarArchiveInputStream tar = new TarArchiveInputStream(in, "UTF-8");
+    for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+      place(entry, tar);
     }
   }
 
-  private void place(TarEntry entry, TarReader tar) throws IOException {
-    Path path = below(entry.path());
+  private void place(TarArchiveEntry entry, InputStream tar) throws IOException {
+    Path path = below(entry.getName());
     if (path.equals(root)) {
       return;
     }
@@ -56,36 +55,35 @@ final class LayerUnpacking {
     }
   }
 
-  private void write(TarEntry entry, TarReader tar, Path path) throws IOException {
-    boolean folderStays =
-        entry.kind() == TarEntry.Kind.FOLDER && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
+  private void write(TarArchiveEntry entry, InputStream tar, Path path) throws IOException {
+    boolean folderStays = entry.isDirectory() && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
     if (!folderStays) {
       FolderRemoval.of(path);
     }
-    switch (entry.kind()) {
-      case FILE -> Files.copy(tar.contentStream(), path, StandardCopyOption.REPLACE_EXISTING);
-      case FOLDER -> Files.createDirectories(path);
-      case SYMBOLIC_LINK -> Files.createSymbolicLink(path, Path.of(entry.link()));
-      case HARD_LINK -> {
-        Path target = below(entry.link());
-        Files.createLink(path, realFolder(target).resolve(target.getFileName().toString()));
-      }
-      case OTHER -> {
-        return; // devices are the node's own
-      }
+    if (entry.isDirectory()) {
+      Files.createDirectories(path);
+    } else if (entry.isSymbolicLink()) {
+      Files.createSymbolicLink(path, Path.of(entry.getLinkName()));
+    } else if (entry.isLink()) {
+      Path target = below(entry.getLinkName());
+      Files.createLink(path, realFolder(target).resolve(target.getFileName().toString()));
+    } else if (entry.isCharacterDevice() || entry.isBlockDevice() || entry.isFIFO()) {
+      return; // devices are the node's own
+    } else {
+      Files.copy(tar, path, StandardCopyOption.REPLACE_EXISTING);
     }
     written.add(path);
-    if (entry.kind() == TarEntry.Kind.FILE || entry.kind() == TarEntry.Kind.FOLDER) {
+    if (!entry.isSymbolicLink() && !entry.isLink()) {
       own(entry, path);
-      Files.setAttribute(path, "unix:mode", entry.mode());
+      Files.setAttribute(path, "unix:mode", entry.getMode() & 07777);
     }
   }
 
-  private static void own(TarEntry entry, Path path) throws IOException {
+  private static void own(TarArchiveEntry entry, Path path) throws IOException {
     boolean root = Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
     if (root) { // anybody else can only own it himself
-      Files.setAttribute(path, "unix:uid", entry.uid());
-      Files.setAttribute(path, "unix:gid", entry.gid());
+      Files.setAttribute(path, "unix:uid", (int) entry.getLongUserId());
+      Files.setAttribute(path, "unix:gid", (int) entry.getLongGroupId());
     }
   }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# apply: what the package brings along.
+# apply: installs the package's files.
 set -euo pipefail
 # shellcheck source=/dev/null
 source "${STEP_ROOT:?STEP_ROOT is not set}/lib/common.sh"

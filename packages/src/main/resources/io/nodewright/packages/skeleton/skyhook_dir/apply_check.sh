@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# apply-check: proves that apply has done its work; anything but 0 is a failure.
+# apply-check: verifies apply; a non-zero exit code fails the stage.
 set -euo pipefail
 # shellcheck source=/dev/null
 source "${STEP_ROOT:?STEP_ROOT is not set}/lib/common.sh"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# config: what the resource's configMap says; runs again whenever that changes.
+# config: applies the NodeWright's configMap; runs again when it changes.
 set -euo pipefail
 # shellcheck source=/dev/null
 source "${STEP_ROOT:?STEP_ROOT is not set}/lib/common.sh"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# post-interrupt-check: proves that what was interrupted runs with the change.
+# post-interrupt-check: verifies that the change took effect.
 set -euo pipefail
 # shellcheck source=/dev/null
 source "${STEP_ROOT:?STEP_ROOT is not set}/lib/common.sh"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# uninstall: all is as it was before the first step; needs no config and may run again.
+# uninstall: reverts all changes; must be idempotent and work without config.
 set -euo pipefail
 # shellcheck source=/dev/null
 source "${STEP_ROOT:?STEP_ROOT is not set}/lib/common.sh"

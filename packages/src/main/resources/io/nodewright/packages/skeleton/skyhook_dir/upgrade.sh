@@ -5,5 +5,5 @@ set -euo pipefail
 source "${STEP_ROOT:?STEP_ROOT is not set}/lib/common.sh"
 
 echo "@NAME@: from ${1:?previous version missing} to ${2:?new version missing}"
-# What an older version left and this one no longer wants is removed here.
+# Remove obsolete files of older versions here.
 put defaults "$STEP_ROOT/files/defaults"

@@ -1,7 +1,7 @@
 # Shared by the steps of @NAME@. Sourced, never run on its own.
 #
 # The agent starts each step with SKYHOOK_DIR (this package on the host) and STEP_ROOT (its
-# skyhook_dir). What was on the host before is put aside in $STATE, so that uninstall brings it back.
+# skyhook_dir). Replaced files are backed up in $STATE so that uninstall can restore them.
 
 FOLDER=/etc/@NAME@
 STATE=/var/lib/@NAME@-package
@@ -18,8 +18,8 @@ config_file() {
   printf '%s' "$file"
 }
 
-# put NAME SOURCE: makes $FOLDER/NAME equal to SOURCE. A file that is equal already is left alone, for a
-# step may run again at any time and must then change nothing.
+# put NAME SOURCE: makes $FOLDER/NAME equal to SOURCE. Steps can run again at any time, so a file
+# that is up to date is not rewritten.
 put() {
   local target="$FOLDER/$1"
   mkdir -p -- "$STATE"
@@ -40,11 +40,13 @@ put() {
     return
   fi
   install -m 0644 -- "$2" "$target.part"
+  # Keep the owner, mode, ACL and SELinux label of the file being replaced.
+  [[ ! -f "$target" ]] || cp --attributes-only --preserve=all --no-preserve=timestamps -- "$target" "$target.part"
   mv -f -- "$target.part" "$target"
   echo "@NAME@: wrote $target"
 }
 
-# take_back NAME: what was there before the first put of that name.
+# take_back NAME: restores the file to its state before the first put.
 take_back() {
   if [[ -e "$STATE/$1.kept" ]]; then
     mv -f -- "$STATE/$1.kept" "$FOLDER/$1"

@@ -1,11 +1,11 @@
-package io.nodewright.sandbox.archive;
+package io.nodewright.sandbox.image;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.zip.GZIPOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
 /// Makes small tar archives for tests.
 public final class TarWriter {
@@ -55,33 +55,15 @@ public final class TarWriter {
 
   private TarWriter member(String path, char type, int mode, String link, byte[] content) {
     byte[] header = new byte[BLOCK];
-    put(header, 0, path);
-    put(header, 100, octal(mode, 7));
-    put(header, 108, octal(0, 7));
-    put(header, 116, octal(0, 7));
-    put(header, 124, octal(content.length, 11));
-    put(header, 136, octal(0, 11));
-    put(header, 148, "        ");
-    header[156] = (byte) type;
-    put(header, 157, link);
-    put(header, 257, "ustar\0" + "00");
-    int sum = 0;
-    for (byte value : header) {
-      sum += value & 0xff;
-    }
-    put(header, 148, octal(sum, 6) + "\0 ");
+    TarArchiveEntry entry = new TarArchiveEntry(path, (byte) type, true);
+    entry.setMode(mode);
+    entry.setSize(content.length);
+    entry.setModTime(0);
+    entry.setLinkName(link);
+    entry.writeEntryHeader(header);
     out.writeBytes(header);
     out.writeBytes(content);
     out.writeBytes(new byte[(BLOCK - content.length % BLOCK) % BLOCK]);
     return this;
-  }
-
-  private static void put(byte[] header, int at, String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-    System.arraycopy(bytes, 0, header, at, bytes.length);
-  }
-
-  private static String octal(int value, int digits) {
-    return String.format(Locale.ROOT, "%0" + digits + "o", value);
   }
 }

@@ -1,0 +1,55 @@
+package io.nodewright.cli.authoring;
+
+import io.nodewright.cli.console.UsageFailure;
+import io.nodewright.oci.image.Architecture;
+import io.nodewright.oci.registry.DockerConfig;
+import io.nodewright.oci.registry.Pull;
+import io.nodewright.packages.image.BaseImage;
+import io.nodewright.packages.image.BaseLayers;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/// The flags that select a base image.
+final class ImageFlags {
+
+  @Option(
+      names = "--base",
+      paramLabel = "<image>",
+      description =
+          "Base image or parent package: REGISTRY/NAME:TAG, an OCI layout or archive, or"
+              + " this-computer for this machine's sh, mkdir and cp.")
+  private String base = "";
+
+  @Option(
+      names = "--platform",
+      paramLabel = "<linux/arch>",
+      description =
+          "Platform of the nodes, such as linux/arm64 (default: this machine's architecture).")
+  private String platform = "linux/" + Architecture.here();
+
+  @Option(
+      names = "--plain-http",
+      description = "Pull the base image without TLS (always the case for localhost).")
+  private boolean plain;
+
+  boolean given() {
+    return !base.isEmpty();
+  }
+
+  BaseLayers fetch(Desk desk, Path work) throws IOException {
+    if (!platform.matches("linux/([a-z0-9]+|arm64/v8)")) {
+      throw new UsageFailure(
+          "invalid --platform \"%s\": expected one platform, such as linux/amd64 or linux/arm64"
+              .formatted(platform));
+    }
+    DockerConfig config = DockerConfig.of(desk.environment());
+    return BaseImage.parse(base, image -> new Pull(image, plain, config.credentials(image.host())))
+        .fetch(platform.split("/", -1)[1], work);
+  }
+
+  /// The package in `folder`, merged with its parent package if the base image has one.
+  Path merge(Desk desk, Path folder, Path work) throws IOException {
+    return given() ? fetch(desk, work).merge(folder, work) : folder;
+  }
+}

@@ -1,0 +1,62 @@
+package io.nodewright.cli.command;
+
+import io.nodewright.api.Keys;
+import io.nodewright.cli.cluster.Nodes;
+import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.nodes.NodePatterns;
+import java.util.List;
+import java.util.SortedMap;
+import picocli.CommandLine.Option;
+
+/// `-l`, `--selector`: restricts a command to nodes with matching labels.
+final class SelectorFlag {
+
+  @Option(
+      names = {"-l", "--selector"},
+      paramLabel = "<selector>",
+      description = "Only nodes that match this label selector.")
+  private String selector = "";
+
+  boolean given() {
+    return !selector.isBlank();
+  }
+
+  /// Lists the matching nodes, warning about `ignore` labels that have no effect.
+  Nodes.Listed list(Session session) {
+    Nodes.Listed nodes = session.nodes().list(selector);
+    List<String> mislabeled =
+        nodes.byName().values().stream()
+            .filter(
+                node ->
+                    !List.of("true", "false")
+                        .contains(node.labels().getOrDefault(Keys.IGNORE, "false")))
+            .map(SeenNode::name)
+            .toList();
+    if (!mislabeled.isEmpty()) {
+      session
+          .console()
+          .warning(
+              "label %s has no effect unless it is exactly \"true\"; check %s"
+                  .formatted(Keys.IGNORE, NodeNames.counted(mislabeled)));
+    }
+    return nodes;
+  }
+
+  /// The node arguments of a command that writes. They are optional only with a selector.
+  NodePatterns patterns(List<String> arguments) {
+    return new NodePatterns(
+        given() && arguments.isEmpty() ? List.of(".*") : Session.atLeastOne(arguments));
+  }
+
+  /// The nodes to write to.
+  ///
+  /// @throws Failure if the selector or a pattern matches nothing
+  List<SeenNode> targets(Session session, NodePatterns patterns) {
+    SortedMap<String, SeenNode> nodes = session.nodes().list(selector).byName();
+    if (given() && nodes.isEmpty()) {
+      throw new Failure("no node matches \"" + selector + "\"");
+    }
+    return patterns.chooseAll(nodes.keySet()).stream().map(nodes::get).toList();
+  }
+}
