@@ -267,7 +267,7 @@ class AuthoringTest {
     assertTrue(
         run("package", "build", demo.toString(), "--layout", image.toString())
             .err()
-            .startsWith("Error: no --base: name an image with a shell"));
+            .startsWith("Error: --base is required: pass an image that has a shell"));
     Transcript there =
         run(
             "package",

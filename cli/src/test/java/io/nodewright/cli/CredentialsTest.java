@@ -109,11 +109,10 @@ class CredentialsTest {
     script("exit 254");
     assertEquals(named + "failed with exit code 254\n", ranAs(exec("")).err());
     script("echo please log in");
-    assertEquals(named + "does not answer with JSON\n", ranAs(exec("")).err());
+    assertEquals(named + "did not return JSON\n", ranAs(exec("")).err());
     script("echo '{\"apiVersion\":\"client.authentication.k8s.io/v1\",\"status\":{}}'");
     assertEquals(
-        named + "answers with neither a token nor a certificate and its key\n",
-        ranAs(exec("")).err());
+        named + "returned neither a token nor a certificate and its key\n", ranAs(exec("")).err());
     assertEquals(0, cluster.calls().size());
   }
 

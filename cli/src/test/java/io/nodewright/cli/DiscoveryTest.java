@@ -224,7 +224,7 @@ class DiscoveryTest {
       Transcript ran = cluster.run("node", "status");
       assertEquals(1, ran.code());
       assertEquals(
-          "Error: what %s answers is not JSON; is it an API server? (GET /apis)\n"
+          "Error: the response from %s is not JSON; is it an API server? (GET /apis)\n"
               .formatted(cluster.address()),
           ran.err());
     }

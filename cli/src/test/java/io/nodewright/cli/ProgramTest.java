@@ -213,7 +213,7 @@ class ProgramTest {
     Map<String, String> environment = new HashMap<>(Map.of("KUBECONFIG", file.toString()));
     Transcript unknown = program.run(PLUGIN, environment, "node", "status");
     assertEquals(1, unknown.code());
-    assertTrue(unknown.err().contains("its certificate is of an authority that"), unknown::err);
+    assertTrue(unknown.err().contains("its certificate is signed by an unknown CA"), unknown::err);
     environment.put("SSL_CERT_FILE", authority.toString());
     Transcript known = program.run(PLUGIN, environment, "node", "status");
     assertEquals("No resources found.\n", known.err());

@@ -81,7 +81,9 @@ class ResetTest {
     assertEquals(1, ran.code());
     assertEquals("node \"gpu2\": reset\n1 of 2 nodes updated\n", ran.out());
     assertTrue(ran.err().contains("Error: node \"gpu1\": you may not\n"), ran::err);
-    assertTrue(ran.err().endsWith("batch state not reset, since not all nodes were\n"), ran::err);
+    assertTrue(
+        ran.err().endsWith("batch state not reset, because some nodes could not be reset\n"),
+        ran::err);
   }
 
   @Test

@@ -112,7 +112,7 @@ class SamplePackagesTest {
     }
     Transcript ran = Transcript.of(Map.of(), words.toArray(String[]::new));
     assertEquals(0, ran.code(), ran::toString);
-    assertTrue(ran.out().endsWith(": good; uninstall brought everything back\n"), ran::out);
+    assertTrue(ran.out().endsWith(": good; uninstall restored the host\n"), ran::out);
     assertTrue(ran.out().contains("apply again              ok, nothing changed\n"), ran::out);
     assertEquals(
         life.flags().contains("--change"), ran.out().contains("config change            ok\n"));

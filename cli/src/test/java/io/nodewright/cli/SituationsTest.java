@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SituationsTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final String DEEPER = "    look deeper: ";
+  private static final String DEEPER = "    details: ";
 
   /// Selects the node with that label; one package, whose fields beside version and image are
   /// given.
@@ -147,6 +148,15 @@ class SituationsTest {
     cluster.close();
   }
 
+  @Test
+  void explainReportsASelectorThatMatchesNothing() {
+    nodeWright("typo", "", "", "any", "");
+    assertEquals(0, cluster.run("wait", "typo", "--timeout", "2m").code());
+    assertEquals(
+        "NodeWright typo: complete, 0/0 nodes complete\n  no node matches spec.nodeSelectors\n",
+        cluster.run("explain", "typo").out());
+  }
+
   static Stream<Arguments> situations() {
     return Stream.of(
         arguments("a budget", "hollow-0", "disruption budget", "budget"),
@@ -186,7 +196,7 @@ class SituationsTest {
             "a held change of config",
             "hollow-7",
             "changed configMap keys [a.conf] are held back",
-            "the package is done with the old config there, or undo the change"),
+            "wait for the package to complete with the old config, or revert the change"),
         arguments(
             "an image that is not there",
             "node-0",
@@ -215,7 +225,7 @@ class SituationsTest {
     assertTrue(
         told.out()
             .lines()
-            .anyMatch(line -> line.startsWith("    released by: ") && line.contains(release)),
+            .anyMatch(line -> line.startsWith("    remedy: ") && line.contains(release)),
         told::out);
     assertEquals("", told.err());
     for (List<String> deeper : deeper(told.out())) {

@@ -127,7 +127,7 @@ class StoryOnServerTest {
     assertTrue(
         late.err()
             .endsWith(
-                "Error: timed out after 1s; to see what it waits for: kubectl nodewright explain"
+                "Error: timed out after 1s; for details, run kubectl nodewright explain"
                     + " kernel-tune\n"),
         late::err);
     assertTrue(late.err().startsWith("kernel-tune: in_progress, "), late::err);
@@ -149,12 +149,12 @@ class StoryOnServerTest {
     Transcript ran = cluster.run("explain", "gpu1");
     assertEquals(0, ran.code(), ran::err);
     assertEquals(
-        "Note: no operator deployment found in namespace \"nodewright\"; without an operator"
-            + " nothing moves\n",
+        "Note: no operator deployment found in namespace \"nodewright\"; rollouts cannot"
+            + " progress without the operator\n",
         ran.err());
     assertTrue(cluster.run("explain", TUNE).out().startsWith("NodeWright kernel-tune: "));
     assertEquals(
-        "node gpu1, NodeWright kernel-tune: unknown\n  no operator has taken it up yet\n",
+        "node gpu1, NodeWright kernel-tune: unknown\n  not yet reconciled by the" + " operator\n",
         ran.out());
     assertEquals("[]\n", cluster.run("explain", TUNE, "-o", "json").out());
   }

@@ -100,7 +100,7 @@ class WordsTest {
             Map.entry("version", List.of("--client-only", "--timeout")),
             Map.entry("pause", List.of("-y, --confirm", "suspended")),
             Map.entry("resume", List.of("-y, --confirm")),
-            Map.entry("disable", List.of("-y, --confirm", "running stages finish")),
+            Map.entry("disable", List.of("-y, --confirm", "Running stages finish")),
             Map.entry("enable", List.of("-y, --confirm")),
             Map.entry(
                 "reset",

@@ -25,8 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "build",
     description = {
-      "Build the image of a package, without a container engine: the package on a base, as a folder in",
-      "the OCI image layout or as one file. Equal files on an equal base give an equal image."
+      "Build a package's image, without a container engine.",
+      "The same files and base image always produce the same digest."
     },
     customSynopsis =
         "${ROOT-COMMAND-NAME} package build <folder> --base <image> --layout <folder> [flags]",
@@ -51,7 +51,7 @@ public final class BuildCommand implements Callable<Integer> {
   @Option(
       names = "--archive",
       paramLabel = "<file>",
-      description = "Write one file, for docker load, podman load and ctr images import.")
+      description = "Write an archive for docker load, podman load or ctr images import.")
   private String archive = "";
 
   @Option(
@@ -73,8 +73,8 @@ public final class BuildCommand implements Callable<Integer> {
     String folder = Desk.exactly(arguments, 1).getFirst();
     if (!image.given()) {
       throw new UsageFailure(
-          "no --base: name an image with a shell, in the OCI layout, an archive or a registry, or"
-              + " this-computer");
+          "--base is required: pass an image that has a shell (registry reference, OCI"
+              + " layout or archive), or this-computer");
     }
     if (layout.isEmpty() == archive.isEmpty()) {
       throw new UsageFailure("expected one of --layout and --archive");

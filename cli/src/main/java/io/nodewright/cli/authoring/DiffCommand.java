@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// `package diff`.
 @Command(
     name = "diff",
-    description = "What is otherwise in another version of a package: steps, files, config keys.",
+    description = "Compare the steps, files and config keys of two package versions.",
     customSynopsis = "${ROOT-COMMAND-NAME} package diff <older folder> <newer folder> [flags]",
     footer = {
       "",

@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "init",
     description = {
-      "Begin a package: config.json, a script and a check for each stage, and a README. It runs as it",
-      "is. On a terminal it asks for what no flag says; elsewhere it takes what is proposed."
+      "Create a working package, with a script and a check for each stage.",
+      "Prompts for missing options on a terminal, and uses the defaults otherwise."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} package init <name> [flags]",
     footer = {
@@ -36,28 +36,27 @@ public final class InitCommand implements Callable<Integer> {
   @Option(
       names = "--directory",
       paramLabel = "<folder>",
-      description = "Where to put it (default: a folder of the package's name).")
+      description = "Directory to create (default: the package's name).")
   private String directory = "";
 
   @Option(
       names = "--stages",
       paramLabel = "<stages>",
       description =
-          "Some of apply, config, upgrade, post-interrupt, uninstall (default: " + STAGES + ").")
+          "Any of apply, config, upgrade, post-interrupt, uninstall (default: " + STAGES + ").")
   private String stages = "";
 
   @Option(
       names = "--interrupt",
       paramLabel = "<interrupt>",
       description =
-          "What the host needs after a change: none, reboot, restartAllServices or service:<name>"
-              + " (default: none).")
+          "Interrupt: none, reboot, restartAllServices or service:<name> (default: none).")
   private String interrupt = "";
 
   @Option(
       names = "--package-version",
       paramLabel = "<version>",
-      description = "The first version (default: 1.0.0).")
+      description = "Initial version (default: 1.0.0).")
   private String version = "";
 
   @Parameters(arity = "0..*", hidden = true)

@@ -26,8 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "push",
     description = {
-      "Push a built image to a registry, with the credentials of ~/.docker/config.json (docker login,",
-      "or podman login --authfile). What the registry has already is not sent again."
+      "Push a package image to a registry.",
+      "Uses the credentials in ~/.docker/config.json, as written by docker login."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} package push <layout or archive…> <name:tag> [flags]",
     footer = {
@@ -40,9 +40,7 @@ public final class PushCommand implements Callable<Integer> {
 
   private final Desk desk;
 
-  @Option(
-      names = "--plain-http",
-      description = "Speak without TLS; for localhost that is so anyway.")
+  @Option(names = "--plain-http", description = "Use HTTP instead of HTTPS. Implied for localhost.")
   private boolean plain;
 
   @Parameters(arity = "0..*", hidden = true)

@@ -26,14 +26,14 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "run",
     description = {
-      "Take a package through its life on a throw-away host of this computer, by the real agent: apply",
-      "and config, both again (which is to change nothing), a change of config, an upgrade, uninstall",
-      "(after which the host is to be as it was). Linux only; needs no root, and changes nothing here."
+      "Test a package's lifecycle on a temporary, isolated host.",
+      "Runs apply and config twice, then any config change or upgrade, then uninstall.",
+      "Requires Linux with user namespaces, but not root."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} package run <folder> [flags]",
     footer = {
       "",
-      "Exit code 1 when a stage fails, a second run changes something, or something is left.",
+      "Exits 1 if a stage fails, is not idempotent, or the uninstall is incomplete.",
       "",
       "Examples:",
       "  kubectl nodewright package run kernel-tune --config settings='color = green'",
@@ -45,13 +45,13 @@ public final class TryCommand implements Callable<Integer> {
   @Mixin private final TryFlags flags = new TryFlags();
   @Mixin private final ImageFlags image = new ImageFlags();
 
-  @Option(names = "--keep", description = "Leave the host's folder behind, and say where it is.")
+  @Option(names = "--keep", description = "Keep the host's directory and print its path.")
   private boolean keep;
 
   @Option(
       names = "--work",
       paramLabel = "<folder>",
-      description = "Where to make the host (default: the folder for temporary files).")
+      description = "Parent directory of the host (default: the temporary directory).")
   private String work = "";
 
   @Parameters(arity = "0..*", hidden = true)
@@ -108,7 +108,7 @@ public final class TryCommand implements Callable<Integer> {
     } finally {
       if (keep) {
         desk.console()
-            .say("The host is in " + at.path() + "/host; its /usr in usr/upper beside it.");
+            .say("The host is in " + at.path() + "/host; changes to /usr are in ../usr/upper.");
       } else if (removed.compareAndSet(false, true)) {
         at.remove();
       }
@@ -124,7 +124,7 @@ public final class TryCommand implements Callable<Integer> {
     try {
       at.remove();
     } catch (IOException e) {
-      desk.console().say(at.path() + " is left: " + e.getMessage());
+      desk.console().say(at.path() + " could not be removed: " + e.getMessage());
     }
   }
 
@@ -155,10 +155,10 @@ public final class TryCommand implements Callable<Integer> {
   private static String verdict(String folder, boolean good, List<StageOutcome> outcomes) {
     if (good) {
       boolean back = outcomes.stream().anyMatch(each -> each.stage().startsWith("uninstall"));
-      return folder + ": good" + (back ? "; uninstall brought everything back" : "");
+      return folder + ": good" + (back ? "; uninstall restored the host" : "");
     }
     return folder
-        + ": not good: "
+        + ": failed: "
         + String.join(
             ", ",
             new TreeSet<>(

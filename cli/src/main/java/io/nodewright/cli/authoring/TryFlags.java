@@ -31,54 +31,56 @@ final class TryFlags {
   @Option(
       names = "--config",
       paramLabel = "<key=value>",
-      description = "A key of the configMap; repeatable.")
+      description = "Set a configMap key; repeatable.")
   private List<String> config = new ArrayList<>();
 
   @Option(
       names = "--config-file",
       paramLabel = "<key=file>",
-      description =
-          "A key whose value is in a file; the file's name is the key where none is given.")
+      description = "Set a configMap key from a file. The key defaults to the file name.")
   private List<String> configFiles = new ArrayList<>();
 
   @Option(
       names = "--change",
       paramLabel = "<key=value>",
-      description = "Another value of a key, for a change of the configMap; repeatable.")
+      description = "New value of a key, to test a config change; repeatable.")
   private List<String> change = new ArrayList<>();
 
-  @Option(names = "--change-file", paramLabel = "<key=file>", description = "The same with a file.")
+  @Option(
+      names = "--change-file",
+      paramLabel = "<key=file>",
+      description = "Like --change, reading the value from a file.")
   private List<String> changeFiles = new ArrayList<>();
 
   @Option(
       names = "--label",
       paramLabel = "<key=value>",
-      description = "A label of the node; repeatable.")
+      description = "Set a node label; repeatable.")
   private List<String> labels = new ArrayList<>();
 
   @Option(
       names = "--env",
       paramLabel = "<key=value>",
-      description = "A variable of the package's env in the resource; repeatable.")
+      description = "Set an environment variable for the steps; repeatable.")
   private List<String> environment = new ArrayList<>();
 
   @Option(
       names = "--interrupt",
       paramLabel = "<interrupt>",
-      description = "Try the interrupt too: reboot, restartAllServices or service:<name>.")
+      description = "Also test an interrupt: reboot, restartAllServices or service:<name>.")
   private String interrupt = "";
 
   @Option(
       names = "--upgrade-from",
       paramLabel = "<folder>",
-      description = "An older version, from which an upgrade is tried.")
+      description = "Test an upgrade from the package in this directory.")
   private String older = "";
 
   @Option(
       names = "--stage",
       split = ",",
       paramLabel = "<stage>",
-      description = "Only these stages, in their order.")
+      description = "Run only these stages.")
   private List<String> stages = new ArrayList<>();
 
   @Option(

@@ -21,13 +21,13 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "validate",
     description = {
-      "Tell what is wrong with a package in a folder, and how to mend it: what a node would refuse,",
-      "and beyond that unused files, checks that cannot fail, shell that does not parse."
+      "Check a package for errors and suggest fixes.",
+      "Also reports shell syntax errors, unused files and checks that cannot fail."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} package validate <folder> [flags]",
     footer = {
       "",
-      "Exit code 1 with an error, 0 with warnings alone.",
+      "Exits 1 on errors, and 0 if there are only warnings.",
       "",
       "Examples:",
       "  kubectl nodewright package validate kernel-tune",
@@ -37,7 +37,7 @@ public final class ValidateCommand implements Callable<Integer> {
 
   private final Desk desk;
 
-  @Option(names = "--strict", description = "Warnings count as errors.")
+  @Option(names = "--strict", description = "Treat warnings as errors.")
   private boolean strict;
 
   @Mixin private final ImageFlags image = new ImageFlags();

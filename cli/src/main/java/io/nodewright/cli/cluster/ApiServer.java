@@ -125,7 +125,8 @@ public final class ApiServer implements AutoCloseable {
       return JSON.readTree(answer);
     } catch (JacksonException e) {
       throw ApiFailure.unanswered(
-          "what %s answers is not JSON; is it an API server? (GET %s)".formatted(address(), path));
+          "the response from %s is not JSON; is it an API server? (GET %s)"
+              .formatted(address(), path));
     }
   }
 
@@ -143,7 +144,7 @@ public final class ApiServer implements AutoCloseable {
     }
     T read = known.unmarshal(new String(text, StandardCharsets.UTF_8), kind);
     if (read == null) {
-      throw ApiFailure.unanswered("the API server answered with nothing");
+      throw ApiFailure.unanswered("the API server returned an empty response");
     }
     return read;
   }
@@ -295,7 +296,7 @@ public final class ApiServer implements AutoCloseable {
     } catch (TimeoutException e) {
       answer.cancel(true);
       throw ApiFailure.unanswered(
-          "no answer from the API server at " + address() + " within " + seconds() + ": " + what);
+          "no response from the API server at " + address() + " within " + seconds() + ": " + what);
     } catch (ExecutionException e) {
       throw unreachable(e);
     }
@@ -319,8 +320,8 @@ public final class ApiServer implements AutoCloseable {
           case SSLPeerUnverifiedException _ ->
               "its certificate is for another name; check server and tls-server-name in the kubeconfig";
           case CertPathBuilderException _ ->
-              "its certificate is of an authority that neither the kubeconfig nor this computer"
-                  + " names";
+              "its certificate is signed by an unknown CA; check certificate-authority in the"
+                  + " kubeconfig";
           default -> Connection.firstLine(cause);
         };
     return ApiFailure.unanswered(
@@ -338,7 +339,7 @@ public final class ApiServer implements AutoCloseable {
           "the API server at " + address() + " does not accept your credentials (Unauthorized)");
     }
     String message = message(body);
-    return new ApiFailure(code, message.isEmpty() ? "the API server answered " + code : message);
+    return new ApiFailure(code, message.isEmpty() ? "the API server returned " + code : message);
   }
 
   /// A proxy between us and the API server answers with something else than a Status.

@@ -159,12 +159,12 @@ final class CredentialPlugin implements OAuthTokenProvider {
     try {
       read = JSON.readTree(answer);
     } catch (JacksonException e) {
-      throw failed("does not answer with JSON");
+      throw failed("did not return JSON");
     }
     String version = read.path("apiVersion").stringValue("");
     if (!version.equals(exec.getApiVersion())) {
       throw failed(
-          "answers in version \"%s\", and the kubeconfig asks for \"%s\""
+          "returned API version \"%s\", but the kubeconfig requires \"%s\""
               .formatted(version, exec.getApiVersion()));
     }
     JsonNode status = read.path("status");
@@ -176,7 +176,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
             until(status.path("expirationTimestamp").stringValue("")));
     if (credentials.token().isEmpty()
         && (credentials.certificate().isEmpty() || credentials.key().isEmpty())) {
-      throw failed("answers with neither a token nor a certificate and its key");
+      throw failed("returned neither a token nor a certificate and its key");
     }
     return credentials;
   }

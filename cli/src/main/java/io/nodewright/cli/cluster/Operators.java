@@ -60,7 +60,7 @@ public final class Operators {
       console.detail(
           "operator namespace: "
               + known.namespace()
-              + (known.deployments().isEmpty() ? " (no deployment seen)" : ""));
+              + (known.deployments().isEmpty() ? " (no Deployment found)" : ""));
     }
     return known;
   }
@@ -89,7 +89,7 @@ public final class Operators {
     try {
       all.addAll(list("/apis/apps/v1/deployments"));
     } catch (ApiFailure e) {
-      console.detail("deployments of other namespaces are not seen: " + e.line()); // 3a
+      console.detail("cannot list Deployments in other namespaces: " + e.line()); // 3a
     }
     TreeMap<String, Deployed> byNamespace = new TreeMap<>();
     all.forEach(each -> byNamespace.putIfAbsent(each.namespace(), each));

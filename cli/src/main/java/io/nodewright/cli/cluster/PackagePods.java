@@ -216,7 +216,7 @@ public final class PackagePods {
   private static String failed(JsonNode state) {
     String waits = state.path("waiting").path("reason").stringValue("");
     if (!waits.isEmpty()) {
-      return "has failed and waits: " + waits + " (-v shows its log)";
+      return "has failed and is waiting to restart: " + waits + " (-v shows its log)";
     }
     JsonNode ended = state.path("terminated");
     int code = ended.path("exitCode").intValue(0);

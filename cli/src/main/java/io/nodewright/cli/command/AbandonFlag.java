@@ -7,7 +7,7 @@ final class AbandonFlag {
 
   @Option(
       names = "--abandon-uninstall",
-      description = "Also where a package is being uninstalled: cuts that short for good.")
+      description = "Proceed even if an uninstall is in progress. It will not be resumed.")
   private boolean abandon;
 
   boolean given() {

@@ -12,8 +12,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "completion",
     description = {
-      "A script that completes commands, flags and names of the cluster: for bash, zsh or fish.",
-      "kubectl 1.26 and newer needs none: it asks kubectl_complete-nodewright, which comes with this."
+      "Print a completion script for bash, zsh or fish.",
+      "kubectl 1.26 and later use the bundled kubectl_complete-nodewright instead."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} completion <bash|zsh|fish>",
     footer = {

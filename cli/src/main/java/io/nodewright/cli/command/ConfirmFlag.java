@@ -7,7 +7,7 @@ final class ConfirmFlag {
 
   @Option(
       names = {"-y", "--confirm"},
-      description = "Do not ask.")
+      description = "Skip the confirmation prompt.")
   private boolean confirmed;
 
   boolean given() {

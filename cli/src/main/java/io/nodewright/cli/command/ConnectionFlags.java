@@ -21,14 +21,14 @@ final class ConnectionFlags {
       names = "--kubeconfig",
       scope = ScopeType.INHERIT,
       paramLabel = "<file>",
-      description = "A kubeconfig file (default: as kubectl).")
+      description = "Path to the kubeconfig file.")
   private String kubeconfig = "";
 
   @Option(
       names = "--context",
       scope = ScopeType.INHERIT,
       paramLabel = "<name>",
-      description = "A context of the kubeconfig (default: the current one).")
+      description = "The kubeconfig context to use.")
   private String context = "";
 
   @Option(

@@ -16,8 +16,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
     name = "events",
     aliases = "history",
     description = {
-      "What the operator has told of a node or a NodeWright, oldest first; without a name, of all.",
-      "The cluster keeps events for a while, usually an hour."
+      "List the operator's events, optionally for one node or NodeWright.",
+      "Events are listed oldest first. Clusters usually keep them for one hour."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} events [node|nodewright] [flags]",
     footer = {

@@ -24,11 +24,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description = {
-      "Why a node or a NodeWright is where it is: what it waits for, since when, what would"
-          + " release",
-      "it, and the command to look deeper. The same engine as the operator's reads the cluster"
-          + " anew.",
-      "A NodeWright goes before a node of the same name; --node names nodes."
+      "Explain what a node or NodeWright is waiting for, and how to release it.",
+      "Runs the operator's decision logic on the current cluster state.",
+      "If a node and a NodeWright have the same name, use node/NAME for the node."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} explain <node|nodewright> [flags]",
     footer = {
@@ -97,7 +95,7 @@ final class ExplainCommand implements Callable<Integer> {
     } catch (ApiFailure e) {
       session.console().detail(e.line()); // there may be one
     } catch (Failure e) {
-      session.console().note(e.line() + "; without an operator nothing moves");
+      session.console().note(e.line() + "; rollouts cannot progress without the operator");
     }
     return null;
   }
@@ -109,6 +107,10 @@ final class ExplainCommand implements Callable<Integer> {
       return;
     }
     fleet.nodeWright(name).ifPresent(view -> session.console().result(header(view)));
+    if (findings.isEmpty() && !fleet.selectsAnyNode(name)) {
+      session.console().result("  no node matches spec.nodeSelectors");
+      return;
+    }
     Story.lines(findings, false, now).forEach(session.console()::result);
   }
 

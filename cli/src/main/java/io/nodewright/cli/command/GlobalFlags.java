@@ -14,14 +14,14 @@ final class GlobalFlags {
       names = {"-h", "--help"},
       usageHelp = true,
       scope = ScopeType.INHERIT,
-      description = "Help for the command.")
+      description = "Show help for this command.")
   private boolean help;
 
   @Option(
       names = {"-n", "--namespace"},
       paramLabel = "<namespace>",
       scope = ScopeType.INHERIT,
-      description = "Namespace of the operator (default: found, else nodewright).")
+      description = "Namespace of the operator (default: auto-detected).")
   private String namespace = "";
 
   @Option(
@@ -34,14 +34,14 @@ final class GlobalFlags {
   @Option(
       names = {"-v", "--verbose"},
       scope = ScopeType.INHERIT,
-      description = "More on stderr: context, server, decisions, patches.")
+      description = "Log the context, server and patches to stderr.")
   private boolean verbose;
 
   @Option(
       names = "--dry-run",
       converter = DryRun.class,
       scope = ScopeType.INHERIT,
-      description = "Show what would be written, and write nothing.")
+      description = "Print the changes without making them.")
   private boolean dryRun;
 
   @Mixin private final ConnectionFlags connection = new ConnectionFlags();

@@ -13,7 +13,7 @@ final class GroupCommand {
   /// `node`.
   @Command(
       name = "node",
-      description = "See nodes, reset what they remember, ignore them.",
+      description = "Inspect, reset and ignore nodes.",
       customSynopsis = "${ROOT-COMMAND-NAME} node <command> [flags]",
       footer = {
         "",
@@ -30,7 +30,7 @@ final class GroupCommand {
   /// `package`.
   @Command(
       name = "package",
-      description = "See a package on the nodes, run it again, read its logs; write packages.",
+      description = "Inspect, rerun and develop packages.",
       customSynopsis = "${ROOT-COMMAND-NAME} package <command> [flags]",
       footer = {
         "",
@@ -49,7 +49,7 @@ final class GroupCommand {
   @Command(
       name = "deployment-policy",
       aliases = "dp",
-      description = "Start the batches of a rollout over.",
+      description = "Manage the batch state of a rollout.",
       customSynopsis = "${ROOT-COMMAND-NAME} deployment-policy <command> [flags]",
       footer = {
         "",

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 /// `help [command]`: the same as `<command> --help`.
 @Command(
     name = "help",
-    description = "Help for a command.",
+    description = "Show help for a command.",
     customSynopsis = "${ROOT-COMMAND-NAME} help [command]",
     footer = {
       "",

@@ -33,9 +33,7 @@ abstract class IgnoreCommand implements Callable<Integer> {
   /// `node ignore`.
   @Command(
       name = "ignore",
-      description = {
-        "Leave nodes alone, for all NodeWrights. A Job that runs goes on; a cordon stays."
-      },
+      description = {"Exclude nodes from all rollouts. Running Jobs finish and cordons remain."},
       customSynopsis = "${ROOT-COMMAND-NAME} node ignore <node…> [flags]",
       footer = {
         "",
@@ -52,7 +50,7 @@ abstract class IgnoreCommand implements Callable<Integer> {
   /// `node unignore`.
   @Command(
       name = "unignore",
-      description = "Take ignored nodes up again, for all NodeWrights.",
+      description = "Include ignored nodes in rollouts again.",
       customSynopsis = "${ROOT-COMMAND-NAME} node unignore <node…> [flags]",
       footer = {
         "",

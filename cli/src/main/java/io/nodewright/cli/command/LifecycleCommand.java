@@ -29,9 +29,9 @@ abstract class LifecycleCommand implements Callable<Integer> {
   @Command(
       name = "pause",
       description = {
-        "Stop a NodeWright here: nothing new starts for it, nor for any later one on the same nodes.",
-        "Stages that run are stopped (the Job is suspended, its Pod ends); after resume they start",
-        "again, and steps that had finished are skipped."
+        "Pause a NodeWright, and later ones on the same nodes.",
+        "Running Jobs are suspended and their pods terminated. After resume, their stages",
+        "restart, skipping steps that are recorded as done."
       },
       customSynopsis = "${ROOT-COMMAND-NAME} pause <nodewright> [flags]",
       footer = {
@@ -50,8 +50,8 @@ abstract class LifecycleCommand implements Callable<Integer> {
   @Command(
       name = "resume",
       description = {
-        "Let a paused NodeWright go on.",
-        "Suspended stages run again; drains and interrupts may start at once."
+        "Resume a paused NodeWright.",
+        "Suspended stages run again; drains and interrupts may start immediately."
       },
       customSynopsis = "${ROOT-COMMAND-NAME} resume <nodewright> [flags]",
       footer = {
@@ -71,7 +71,7 @@ abstract class LifecycleCommand implements Callable<Integer> {
       name = "disable",
       description = {
         "Skip a NodeWright: no new stages start, and later NodeWrights proceed.",
-        "Work that runs is not stopped: running stages finish. Use pause to stop them."
+        "Running stages finish. Use pause to stop them."
       },
       customSynopsis = "${ROOT-COMMAND-NAME} disable <nodewright> [flags]",
       footer = {
@@ -90,8 +90,9 @@ abstract class LifecycleCommand implements Callable<Integer> {
   @Command(
       name = "enable",
       description = {
-        "Take a disabled NodeWright up again.",
-        "Stages start again, unless it is still paused; drains and interrupts may start at once."
+        "Enable a disabled NodeWright.",
+        "Stages start again, unless it is still paused; drains and interrupts may start"
+            + " immediately."
       },
       customSynopsis = "${ROOT-COMMAND-NAME} enable <nodewright> [flags]",
       footer = {

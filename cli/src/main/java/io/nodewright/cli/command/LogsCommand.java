@@ -18,10 +18,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "logs",
     description = {
-      "What the steps of a package have printed, by node, attempts in order.",
-      "Finished Jobs, and their logs, are kept for a while: succeeded stages and uninstalls as long as",
-      "the operator's jobTtlSucceeded says, failed ones jobTtlFailed. An interrupt Job that ended by",
-      "its deadline or its restarts has no pod left."
+      "Print a package's logs, by node and attempt.",
+      "Logs are available until the Job expires (chart values jobTtlSucceeded and",
+      "jobTtlFailed). The pod of a failed interrupt is deleted immediately; its logs",
+      "remain on the host, under agentLogRoot."
     },
     customSynopsis =
         "${ROOT-COMMAND-NAME} package logs <package> --nodewright <nodewright> [flags]",
@@ -37,21 +37,21 @@ final class LogsCommand implements Callable<Integer> {
   private final Session session;
   @Mixin private NodeWrightFlag nodeWright = new NodeWrightFlag();
 
-  @Option(names = "--node", paramLabel = "<node>", description = "On this node, by exact name.")
+  @Option(names = "--node", paramLabel = "<node>", description = "Only this node (exact name).")
   private String node = "";
 
-  @Option(names = "--stage", paramLabel = "<stage>", description = "Of this stage.")
+  @Option(names = "--stage", paramLabel = "<stage>", description = "Only this stage.")
   private @Nullable String stageText;
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Go on as long as Jobs of the package run.")
+      description = "Stream logs while the package has running Jobs.")
   private boolean follow;
 
   @Option(
       names = "--tail",
       paramLabel = "<lines>",
-      description = "Last lines of each container; -1 for all (default: -1).")
+      description = "Lines to show per container; -1 for all (default: -1).")
   private int tail = -1;
 
   @Option(

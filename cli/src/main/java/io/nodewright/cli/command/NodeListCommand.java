@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /// `node list` (contract 07 §8.1).
 @Command(
     name = "list",
-    description = "The nodes of a NodeWright: those it selects, and those that remember it.",
+    description = "List the nodes that a NodeWright selects or has state on.",
     customSynopsis = "${ROOT-COMMAND-NAME} node list --nodewright <nodewright> [flags]",
     footer = {
       "",

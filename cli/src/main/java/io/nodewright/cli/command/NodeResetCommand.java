@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "reset",
     description = {
-      "Forget what some nodes remember of a NodeWright, so that its packages start over there.",
-      "Batches and the order of nodes stay."
+      "Clear a NodeWright's state on some nodes, so that its packages run again.",
+      "The batch state and node order are kept."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} node reset <node…> --nodewright <nodewright> [flags]",
     footer = {

@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "status",
     description = {
-      "What nodes remember, a row for each NodeWright; -o wide has a row for each package.",
-      "A node is named, or chosen by a regular expression that matches its whole name."
+      "Show node status per NodeWright, or per package with -o wide.",
+      "Give node names, or regular expressions that match a whole name."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} node status [node…] [flags]",
     footer = {

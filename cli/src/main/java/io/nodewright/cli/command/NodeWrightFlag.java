@@ -9,7 +9,10 @@ import picocli.CommandLine.Option;
 /// `--nodewright`, and its older name (contract 07 §14, C31).
 final class NodeWrightFlag {
 
-  @Option(names = "--nodewright", paramLabel = "<nodewright>", description = "The NodeWright.")
+  @Option(
+      names = "--nodewright",
+      paramLabel = "<nodewright>",
+      description = "Name of the NodeWright.")
   private @Nullable String nodewright;
 
   @Option(names = "--skyhook", paramLabel = "<nodewright>", hidden = true)

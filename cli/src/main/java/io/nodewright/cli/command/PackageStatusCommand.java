@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /// `package status` (contract 07 §8.3).
 @Command(
     name = "status",
-    description = "Where a package is on the nodes of a NodeWright.",
+    description = "Show a package's stage and state on each node.",
     customSynopsis =
         "${ROOT-COMMAND-NAME} package status <package> --nodewright <nodewright> [flags]",
     footer = {

@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "reset",
     description = {
-      "Start the batches of a NodeWright over, in all compartments. The argument is a NodeWright, not",
-      "a policy. What nodes remember, and their order, stay."
+      "Reset a NodeWright's batch state, which resumes a stopped rollout.",
+      "The argument is a NodeWright, not a policy. Node state and order are kept."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} deployment-policy reset <nodewright> [flags]",
     footer = {

@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rerun",
     description = {
-      "Run a package again on some nodes: from the start, or with --stage from that stage on.",
-      "This, or deleting the Job, is how changed timeouts and retry limits reach work that runs."
+      "Rerun a package on some nodes.",
+      "The new Jobs use the current timeout and retry settings."
     },
     customSynopsis =
         "${ROOT-COMMAND-NAME} package rerun <package> --nodewright <nodewright> --node <pattern>"
@@ -54,13 +54,13 @@ final class RerunCommand implements Callable<Integer> {
       names = "--node",
       split = ",",
       paramLabel = "<pattern>",
-      description = "On these nodes; repeatable.")
+      description = "Node name or pattern; repeatable.")
   private List<String> patterns = new ArrayList<>();
 
   @Option(
       names = "--stage",
       paramLabel = "<stage>",
-      description = "From this stage on: apply, config, interrupt or post-interrupt.")
+      description = "Stage to start from: apply, config, interrupt or post-interrupt.")
   private @Nullable String stageText;
 
   @Mixin private SelectorFlag selector = new SelectorFlag();

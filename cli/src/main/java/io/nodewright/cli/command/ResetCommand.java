@@ -27,9 +27,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "reset",
     description = {
-      "Forget what the nodes remember of a NodeWright, so that every package starts over.",
-      "Cordons stay, and are given back by the run that follows. With --package only that package",
-      "is forgotten, and batches stay as they are."
+      "Clear a NodeWright's state on all nodes, so that its packages run again.",
+      "Cordoned nodes are uncordoned when the new run completes.",
+      "With --package, only that package is cleared and the batch state is kept."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} reset <nodewright> [flags]",
     footer = {
@@ -44,13 +44,13 @@ final class ResetCommand implements Callable<Integer> {
   @Mixin private ConfirmFlag confirm = new ConfirmFlag();
   @Mixin private AbandonFlag abandon = new AbandonFlag();
 
-  @Option(names = "--skip-batch-reset", description = "Leave batches and the order of nodes.")
+  @Option(names = "--skip-batch-reset", description = "Keep the batch state and node order.")
   private boolean skipBatchReset;
 
   @Option(
       names = "--package",
       paramLabel = "<name>[:<version>]",
-      description = "Forget only this package, in this version.")
+      description = "Clear only this package, optionally only one version of it.")
   private @Nullable String packageText;
 
   @Parameters(arity = "0..*", hidden = true)
@@ -121,7 +121,7 @@ final class ResetCommand implements Callable<Integer> {
       if (look instanceof Look.Gone) {
         throw NodeWrights.missing(name);
       }
-      session.telling().result("nothing to reset of NodeWright \"" + name + "\"");
+      session.telling().result("nothing to reset for NodeWright \"" + name + "\"");
       return;
     }
     warnings.forEach(session.console()::warning);
@@ -164,7 +164,7 @@ final class ResetCommand implements Callable<Integer> {
 
   private void resetBatches(String name, BatchReset batches, Report report) {
     if (report.anyFailed()) {
-      session.console().say("batch state not reset, since not all nodes were");
+      session.console().say("batch state not reset, because some nodes could not be reset");
       throw new Told(finish(report, name));
     }
     if (session.dryRun()) {

@@ -10,8 +10,7 @@ import picocli.CommandLine.Spec;
 /// `kubectl nodewright`.
 @Command(
     name = "kubectl nodewright",
-    description =
-        "See and steer NodeWrights: packages that are rolled out on the nodes of a cluster.",
+    description = "Inspect and control NodeWright rollouts, and develop packages.",
     customSynopsis = "${ROOT-COMMAND-NAME} <command> [flags]",
     footer = {
       "",
@@ -26,7 +25,7 @@ final class RootCommand implements Callable<Integer> {
   @Mixin private final GlobalFlags flags;
   @Spec private CommandSpec spec;
 
-  @Option(names = "--version", description = "The version of the plugin.")
+  @Option(names = "--version", description = "Print the plugin's version.")
   private boolean version;
 
   RootCommand(Session session) {

@@ -130,7 +130,7 @@ public final class Run {
               new Failure("out of memory; raise the limit with NODEWRIGHT_JAVA_OPTIONS=-Xmx1g"),
               command);
       default -> {
-        console.error("this is a bug of the plugin, please report it: " + e);
+        console.error("internal error, please report it: " + e);
         if (console.verbose()) {
           for (StackTraceElement at : e.getStackTrace()) {
             console.detail("  at " + at);

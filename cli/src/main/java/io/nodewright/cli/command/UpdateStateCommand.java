@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "update-state",
     description = {
-      "For administrators: set what nodes remember of one package. Pause the NodeWright first, or",
-      "the operator may move the entry on at once.",
+      "Overwrite a package's recorded stage and state (advanced).",
+      "Pause the NodeWright first, or the operator may change the entry immediately.",
       "Stages: apply, config, interrupt, post-interrupt, upgrade, uninstall, uninstall-interrupt.",
       "States: complete, in_progress, skipped, erroring, unknown."
     },
@@ -50,16 +50,18 @@ final class UpdateStateCommand implements Callable<Integer> {
       names = "--node",
       split = ",",
       paramLabel = "<node>",
-      description = "On these nodes, by exact name; repeatable.")
+      description = "Only these nodes (exact names); repeatable.")
   private List<String> names = new ArrayList<>();
 
   @Option(
       names = {"-l", "--selector"},
       paramLabel = "<selector>",
-      description = "On nodes with these labels.")
+      description = "Only nodes that match this label selector.")
   private String selector = "";
 
-  @Option(names = "--add", description = "Add the entry where there is none; replace nothing.")
+  @Option(
+      names = "--add",
+      description = "Add the entry where it is missing, leaving existing entries unchanged.")
   private boolean add;
 
   @Parameters(arity = "0..*", hidden = true)

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// `version` (contract 07 §10.1).
 @Command(
     name = "version",
-    description = "The versions of the plugin and of the operator.",
+    description = "Print the plugin and operator versions.",
     customSynopsis = "${ROOT-COMMAND-NAME} version [flags]",
     footer = {
       "",
@@ -35,13 +35,13 @@ final class VersionCommand implements Callable<Integer> {
 
   @Option(
       names = {"--client-only", "--client"},
-      description = "Only the plugin's; no cluster is asked.")
+      description = "Print only the plugin's version, without contacting the cluster.")
   private boolean clientOnly;
 
   @Option(
       names = "--timeout",
       paramLabel = "<duration>",
-      description = "Bound of all that is asked of the cluster (default: 10s).")
+      description = "Total timeout for API requests (default: 10s).")
   private String timeout = "10s";
 
   @Parameters(arity = "0..*", hidden = true)
@@ -101,7 +101,7 @@ final class VersionCommand implements Callable<Integer> {
       }
       throw new IllegalStateException(e.getCause());
     } catch (TimeoutException e) {
-      return new Answer("", "", "no answer from the cluster within " + timeout);
+      return new Answer("", "", "no response from the cluster within " + timeout);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Failure("interrupted");

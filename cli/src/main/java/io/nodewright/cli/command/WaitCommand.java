@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "wait",
     description = {
-      "Wait until a NodeWright has a status; with --node, until those nodes have it for it.",
-      "Complete means: complete with what the spec says now. Progress is shown on stderr."
+      "Wait for a NodeWright, or some of its nodes, to reach a status.",
+      "The status complete refers to the current spec. Progress is printed to stderr."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} wait <nodewright> [flags]",
     footer = {
@@ -47,13 +47,13 @@ final class WaitCommand implements Callable<Integer> {
       names = "--node",
       split = ",",
       paramLabel = "<node>",
-      description = "These nodes, by exact name; repeatable.")
+      description = "Wait for these nodes only (exact names); repeatable.")
   private List<String> nodes = new ArrayList<>();
 
   @Option(
       names = "--timeout",
       paramLabel = "<duration>",
-      description = "How long to wait; 0 without end (default: 30m).")
+      description = "How long to wait; 0 waits indefinitely (default: 30m).")
   private String timeout = "30m";
 
   @Parameters(arity = "0..*", hidden = true)
@@ -98,7 +98,7 @@ final class WaitCommand implements Callable<Integer> {
       }
       if (!bound.isZero() && System.nanoTime() - end > 0) {
         throw new Failure(
-            "timed out after %s; to see what it waits for: kubectl nodewright explain %s"
+            "timed out after %s; for details, run kubectl nodewright explain %s"
                 .formatted(timeout, name));
       }
       pause();

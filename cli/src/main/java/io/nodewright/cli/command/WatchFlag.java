@@ -18,7 +18,7 @@ final class WatchFlag {
 
   @Option(
       names = {"-w", "--watch"},
-      description = "Go on, and show rows that change.")
+      description = "Keep running and print rows as they change.")
   private boolean watch;
 
   /// A document has one end.

@@ -76,6 +76,15 @@ public final class Explanation {
     return concerning;
   }
 
+  /// Whether the NodeWright's selector matches at least one node.
+  public boolean selectsAnyNode(String name) {
+    return nodeWright(name).stream()
+        .map(view -> view.spec().nodeSelector())
+        .anyMatch(
+            selector ->
+                seen.nodes().values().stream().map(NodeView::labels).anyMatch(selector::matches));
+  }
+
   /// The NodeWright of that name.
   public Optional<NodeWrightView> nodeWright(String name) {
     return Optional.ofNullable(seen.nodeWrights().get(name));

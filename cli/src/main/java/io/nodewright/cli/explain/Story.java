@@ -43,7 +43,7 @@ public final class Story {
     List<String> lines = new ArrayList<>();
     groups.forEach((subject, same) -> lines(lines, subject, same, ofOneNode, now));
     if (lines.isEmpty()) {
-      lines.add("  no operator has taken it up yet");
+      lines.add("  not yet reconciled by the operator");
     }
     return lines;
   }
@@ -84,11 +84,11 @@ public final class Story {
             + since(first.verdict(), now));
     String wayOut = WayOut.of(first.nodeWright(), first.verdict(), same.size() > 1);
     if (!wayOut.isEmpty()) {
-      lines.add("    released by: " + wayOut);
+      lines.add("    remedy: " + wayOut);
     }
     String deeper = DeeperLook.of(first.nodeWright(), first.verdict());
     if (!deeper.isEmpty()) {
-      lines.add("    look deeper: " + deeper);
+      lines.add("    details: " + deeper);
     }
   }
 

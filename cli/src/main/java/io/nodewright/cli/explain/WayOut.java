@@ -22,14 +22,14 @@ final class WayOut {
       case IGNORED -> PLUGIN + "node unignore " + node;
       case RETRYING ->
           release.isEmpty()
-              ? "a try that succeeds; once the cause is mended: "
+              ? "wait for the retry, or fix the cause and run "
                   + PLUGIN
                   + "package rerun %s --nodewright %s --node %s"
                       .formatted(verdict.packageName(), nodeWright, node)
               : release;
       case CONFIG_CHANGE_HELD ->
           release.isEmpty()
-              ? "the package is done with the old config there, or undo the change"
+              ? "wait for the package to complete with the old config, or revert the change"
               : release;
       case STATE_UNREADABLE ->
           release

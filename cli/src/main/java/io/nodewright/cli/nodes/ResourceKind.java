@@ -34,6 +34,6 @@ public enum ResourceKind {
     return new Failure(
         argument.contains("/")
             ? argument + " not found"
-            : "neither a nodewright nor a node is called \"" + argument + "\"");
+            : "no nodewright or node is named \"" + argument + "\"");
   }
 }
