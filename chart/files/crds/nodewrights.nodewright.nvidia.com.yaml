@@ -100,7 +100,7 @@ spec:
                   description: How many nodes may be in progress at once. Set either count or percent. Defaults to all selected nodes.
                   properties:
                     count:
-                      description: Number of nodes; 0 behaves as 1.
+                      description: Number of nodes; 0 admits no node.
                       format: int32
                       minimum: 0.0
                       type: integer
@@ -705,7 +705,7 @@ spec:
                   format: int32
                   type: integer
                 observedGeneration:
-                  description: Generation that was last seen complete.
+                  description: Last generation that completed. Omitted once a later one stalls.
                   format: int64
                   minimum: 0.0
                   type: integer
@@ -727,6 +727,8 @@ spec:
                     - erroring
               type: object
               description: Progress of the rollout as observed by the operator.
+              default:
+                observedGeneration: 0
             apiVersion:
               type: string
             kind:

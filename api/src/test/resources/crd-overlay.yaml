@@ -76,6 +76,10 @@ schema:
               resourceFieldRef: {required: [resource], x-kubernetes-map-type: atomic}
               fileKeyRef: {required: [key, path, volumeName], x-kubernetes-map-type: atomic}
 
+    # Without this, kstatus reads a NodeWright that has no status yet as Current.
+    - at: [status]
+      add: {default: {observedGeneration: 0}}
+
     - at: [status.status]
       add: {enum: [unknown, complete, blocked, waiting, disabled, paused, in_progress, erroring]}
 

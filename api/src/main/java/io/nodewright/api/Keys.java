@@ -33,6 +33,9 @@ public final class Keys {
   /// Annotation: operator that last handled the object.
   public static final String OPERATOR_VERSION = PREFIX + "version";
 
+  /// Annotation: the stopped compartments, as a JSON object of consecutive failed batches by name.
+  public static final String STOPPED_COMPARTMENTS = PREFIX + "stopped-compartments";
+
   /// Annotation: name of the legacy object that this one mirrors.
   public static final String MIRRORED_FROM = PREFIX + "mirrored-from";
 
@@ -55,6 +58,12 @@ public final class Keys {
 
   /// Annotation: a cordon that stays after the runtime-required taint; presence counts.
   public static final String RUNTIME_REQUIRED_CORDON = PREFIX + "runtimeRequiredCordon";
+
+  /// Annotation: the operator added the current runtime-required taint. Removed with the taint.
+  public static final String OWN_TAINT = PREFIX + "runtimeRequiredTaint";
+
+  /// Annotation: the autoscaler annotations that the operator added, separated by commas.
+  public static final String SCALE_DOWN_GUARDS = PREFIX + "scaleDownGuards";
 
   /// Label: leave this node alone; only [#TRUE] switches it on.
   public static final String IGNORE = PREFIX + "ignore";

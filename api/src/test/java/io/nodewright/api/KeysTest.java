@@ -47,11 +47,14 @@ class KeysTest {
       nodewright.nvidia.com/restart-allowance
       nodewright.nvidia.com/restart-limit-exceeded
       nodewright.nvidia.com/runtimeRequiredCordon
+      nodewright.nvidia.com/runtimeRequiredTaint
+      nodewright.nvidia.com/scaleDownGuards
       nodewright.nvidia.com/service
       nodewright.nvidia.com/skyhook-node-meta
       nodewright.nvidia.com/stage
       nodewright.nvidia.com/state-recorded
       nodewright.nvidia.com/status_
+      nodewright.nvidia.com/stopped-compartments
       nodewright.nvidia.com/told
       nodewright.nvidia.com/v1alpha1
       nodewright.nvidia.com/version

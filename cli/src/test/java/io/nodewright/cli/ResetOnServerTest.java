@@ -80,9 +80,19 @@ class ResetOnServerTest {
   @DisplayName(
       "C11 the cordon's annotation goes where the NodeWright does not select the node, or is gone")
   void cordonOfTheDeselected() {
-    cluster.node("off", Map.of(), Map.of("nodeState_" + TUNE, STATE, "cordon_" + TUNE, "true"));
+    cluster.node(
+        "off",
+        Map.of(),
+        Map.of(
+            "nodeState_" + TUNE,
+            STATE,
+            "cordon_" + TUNE,
+            "true",
+            "scaleDownGuards",
+            "karpenter.sh/do-not-disrupt"));
     Transcript ran = cluster.run("reset", TUNE, "-y");
     assertEquals("", cluster.annotation("off", "cordon_" + TUNE));
+    assertEquals("", cluster.annotation("off", "scaleDownGuards"));
     assertTrue(
         ran.err()
             .contains(

@@ -282,15 +282,38 @@ class StoryOnServerTest {
         .create();
   }
 
-  private void publish(String status) {
+  @Test
+  void waitingForANodeNeedsTheCurrentGenerationAndItsConfig() {
+    long generation = cluster.tune().getMetadata().getGeneration();
+    assertEquals(1, waitForCompleteNode("Ready", generation - 1));
+    assertEquals(1, waitForCompleteNode("ConfigPending", generation));
+    assertEquals(0, waitForCompleteNode("Ready", generation));
+    patchStatus("{\"status\": null}");
+  }
+
+  private int waitForCompleteNode(String condition, long generation) {
+    patchStatus(
+        """
+    {"status": {"nodeStatus": {"gpu1": "complete"}, "conditions": [{"type": "%s",
+      "status": "True", "observedGeneration": %d, "reason": "Test", "message": "",
+      "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}
+    """
+            .formatted(condition, generation));
+    return cluster.run("wait", TUNE, "--node", "gpu1", "--timeout", "1ms").code();
+  }
+
+  private void patchStatus(String patch) {
     cluster
         .client()
         .resources(NodeWright.class)
         .withName(TUNE)
         .subresource("status")
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            "{\"status\":{\"status\":\"%s\",\"observedGeneration\":%d,\"completeNodes\":\"0/0\"}}"
-                .formatted(status, cluster.tune().getMetadata().getGeneration()));
+        .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+  }
+
+  private void publish(String status) {
+    patchStatus(
+        "{\"status\":{\"status\":\"%s\",\"observedGeneration\":%d,\"completeNodes\":\"0/0\"}}"
+            .formatted(status, cluster.tune().getMetadata().getGeneration()));
   }
 }

@@ -7,7 +7,6 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.names.ByName;
-import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.Conditions;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Texts;
@@ -47,7 +46,7 @@ final class ConditionsOfSubject {
   /// @param applied the message of the latest stage start; empty when none began in this pass
   /// @param rolloutStopped the message of `RolloutStopped`; empty when no compartment is stopped
   /// @param deletionBlocked reason and message while the deletion is held
-  List<Condition> all(
+  Conditions all(
       Status status,
       ByName<Status> statuses,
       List<String> complete,
@@ -80,7 +79,8 @@ final class ConditionsOfSubject {
     malformed(conditions);
     deletionBlocked.ifPresent(
         hold -> conditions.set("DeletionBlocked", true, hold.reason(), hold.message()));
-    return conditions.all();
+    UnsupportedNodes.addTo(conditions, scope);
+    return conditions;
   }
 
   /// Why a deletion is held (LF2 to LF4).

@@ -6,7 +6,6 @@ import io.nodewright.engine.configgate.ConfigDifference;
 import io.nodewright.engine.configgate.GateNode;
 import io.nodewright.engine.configgate.GateNode.Standing;
 import io.nodewright.engine.configgate.GateStep;
-import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -34,12 +33,34 @@ final class ConfigGates {
 
   private final Subject subject;
   private final SortedMap<String, GateStep> steps = new TreeMap<>();
+  private final SortedMap<String, ConfigDrift> drifts = new TreeMap<>();
+  private final SortedSet<String> pending = new TreeSet<>();
 
   ConfigGates(Subject subject, Scope scope) {
     this.subject = subject;
     for (PackageSpec spec : subject.packages().values()) {
-      steps.put(spec.name(), step(spec, scope));
+      GateStep step = step(spec, scope);
+      ConfigMapView map = subject.configMaps().get(spec.ref());
+      if (map != null && (map.gateOpen() || !map.data().equals(spec.configMap()))) {
+        pending.add(spec.name());
+      } else {
+        step = afterDrift(spec, scope, step);
+      }
+      steps.put(spec.name(), step);
     }
+  }
+
+  private GateStep afterDrift(PackageSpec spec, Scope scope, GateStep otherwise) {
+    ConfigDrift drift = new ConfigDrift(subject, spec, scope);
+    if (!drift.any()) {
+      return otherwise;
+    }
+    pending.add(spec.name());
+    if (subject.configMap(spec.ref()).isEmpty() || hold(spec).isPresent()) {
+      return new GateStep.Idle();
+    }
+    drifts.put(spec.name(), drift);
+    return drift.step();
   }
 
   private GateStep step(PackageSpec spec, Scope scope) {
@@ -87,7 +108,8 @@ final class ConfigGates {
     boolean atWork =
         node.ownJobs().stream()
             .anyMatch(job -> job.unfinished() && job.key().ref().name().equals(spec.name()));
-    boolean oldJobs = node.ownJobs().stream().anyMatch(job -> ranWithOldData(spec, job));
+    boolean oldJobs =
+        node.ownJobs().stream().anyMatch(job -> ConfigReset.ranWithOldData(spec, job));
     // A start that is being written is not seen yet: its Job would run with the old data.
     boolean onItsWay =
         node.busy() && entry != null && entry.at(Stage.CONFIG, StageState.IN_PROGRESS);
@@ -98,12 +120,6 @@ final class ConfigGates {
             || PackageProgress.doneForGood(spec, node.entries(), subject.changedKeys(spec)),
         atWork,
         oldJobs || onItsWay);
-  }
-
-  private static boolean ranWithOldData(PackageSpec spec, JobFacts job) {
-    return job.key().ref().equals(spec.ref())
-        && GateNode.usesConfig(job.key().stage())
-        && !job.deleting();
   }
 
   /// Whether the change of the package's config is on its way, so that no stage of it may start.
@@ -124,18 +140,16 @@ final class ConfigGates {
 
   /// Whether any package's wanted config is not delivered yet.
   boolean pending() {
-    return steps.values().stream()
-        .anyMatch(
-            step ->
-                switch (step) {
-                  case GateStep.Idle _, GateStep.Forget _ -> false;
-                  case GateStep.Held _,
-                      GateStep.Open _,
-                      GateStep.Remember _,
-                      GateStep.Reset _,
-                      GateStep.Deliver _ ->
-                      true;
-                });
+    return !pending.isEmpty();
+  }
+
+  SortedSet<String> pendingPackages() {
+    return pending;
+  }
+
+  /// Whether a change is being delivered, rather than held.
+  boolean delivering() {
+    return pending.stream().anyMatch(name -> !(steps.get(name) instanceof GateStep.Held));
   }
 
   /// Whether any change waits for something that no event tells of (02 §6: look every 30 s).
@@ -147,22 +161,12 @@ final class ConfigGates {
   /// Jobs that ran with the old data go, whatever became of them (LO3, 02 §4.6).
   void reset(NodeCase node, NodeWork work) {
     for (PackageSpec spec : subject.packages().values()) {
-      PackageRecord entry = work.entries().get(spec.ref());
-      if (entry == null
-          || !(step(spec) instanceof GateStep.Reset)
-          || !GateNode.usesConfig(entry.stage())) {
-        continue;
-      }
-      for (JobFacts job : node.ownJobs()) {
-        if (ranWithOldData(spec, job)) {
-          work.first(new Action.DeleteJob(job, "the config that it ran with is being changed"));
-          work.voided(job);
+      ConfigDrift drift = drifts.get(spec.name());
+      if (step(spec) instanceof GateStep.Reset && (drift == null || drift.includes(node))) {
+        ConfigReset.run(spec, node, work);
+        if (drift != null) {
+          work.then(drift.event(node));
         }
-      }
-      PackageRecord reset = GateNode.reset(entry, spec);
-      if (!reset.equals(entry)) {
-        work.put(reset);
-        work.judged(spec.ref());
       }
     }
   }

@@ -80,7 +80,7 @@ final class ConfigMapsOfSubject {
             .filter(node -> MissedConfig.begun(subject, spec, node.entries(), node.ownJobs()))
             .map(NodeCase::name)
             .toList();
-    return nodes.isEmpty()
+    return nodes.isEmpty() || subject.view().deleting()
         ? Optional.empty()
         : Optional.of(
             subject.event(

@@ -60,6 +60,7 @@ final class Departures {
 
   private boolean touched(NodeView node) {
     return node.record(subject.name()).touched()
+        || taintAbandoned(node)
         || node.conditionsOf(subject.name()).present()
         || subject.seen().jobsOn(node.name()).stream()
             .anyMatch(job -> job.key().nodeWright().equals(subject.name()));
@@ -118,6 +119,7 @@ final class Departures {
   boolean released(NodeCase node) {
     return !node.unfinishedJob()
         && !node.record().cordons()
+        && !taintAbandoned(node.node())
         && keysToRemove(node, true).isEmpty()
         && !node.node().conditionsOf(subject.name()).present();
   }
@@ -139,8 +141,20 @@ final class Departures {
                     job.release()));
   }
 
+  /// NodeWrights that are deleted together must not each leave the taint to the other.
+  private boolean taintAbandoned(NodeView node) {
+    return subject
+        .runtimeGate()
+        .abandoned(
+            node, each -> !each.deleting() || Fleet.mayUninstall(each, node.record(each.name())));
+  }
+
   private void release(NodeCase node, NodeWork work, boolean forGood) {
     CordonEnd.run(node, work);
+    ScaleDownWork.run(node, work);
+    if (taintAbandoned(node.node())) {
+      TaintWork.remove(node, work, List.of(subject.runtimeGate().configured()));
+    }
     SortedSet<NodeEdit.Key> keys = keysToRemove(node, forGood);
     if (!keys.isEmpty()) {
       work.edit(new NodeEdit.Remove(keys));

@@ -44,11 +44,11 @@ final class Fleet {
   /// Which nodes a NodeWright selects, by place, not to be changed; new nodes that get their taint
   /// first are nobody's (05 §3.1, §13.2).
   static BitSet inScope(NodeWrightView nodeWright, Roster roster, RuntimeGate runtimeGate) {
-    BitSet selected = roster.selected(nodeWright.spec().nodeSelector());
+    BitSet inScope = (BitSet) roster.selected(nodeWright.spec().nodeSelector()).clone();
+    inScope.and(roster.linux());
     if (!roster.anyUntouched()) {
-      return selected;
+      return inScope;
     }
-    BitSet inScope = (BitSet) selected.clone();
     for (int place = inScope.nextSetBit(0); place >= 0; place = inScope.nextSetBit(place + 1)) {
       if (runtimeGate.heldOut(roster.nodes().value(place))) {
         inScope.clear(place);
@@ -115,7 +115,7 @@ final class Fleet {
         record.state(), other.spec().packages(), other.deleting(), other.status().configUpdates());
   }
 
-  private static boolean mayUninstall(NodeWrightView other, NodeRecord record) {
+  static boolean mayUninstall(NodeWrightView other, NodeRecord record) {
     return other.spec().packages().values().stream()
         .filter(PackageSpec::uninstallEnabled)
         .anyMatch(

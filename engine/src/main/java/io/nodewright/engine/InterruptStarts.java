@@ -18,7 +18,6 @@ import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -190,12 +189,7 @@ final class InterruptStarts {
       rebootIsDone(job);
       return;
     }
-    work.first(
-        new Action.ConfirmPods(
-            node.name(),
-            node.subject().seen().pods().onNodes().getOrDefault(node.name(), List.of()).stream()
-                .map(pod -> pod.ref().uid())
-                .collect(Collectors.toCollection(TreeSet::new))));
+    InterruptChecks.run(node, work, job.interrupt().type());
     Stage lane = job.key().stage();
     for (PackageRef ref : job.covers()) {
       boolean host = ref.equals(job.key().ref());

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A changed configMap that passes nodes by: those that left the scope keep what they have, and
-/// count as done when they come back (02 §5). That is not undone, but it is said.
+/// Warns of nodes that miss a configMap change and have no config digest, so that [ConfigDrift]
+/// cannot catch them up later.
 final class MissedConfig {
 
   private MissedConfig() {}
@@ -55,6 +55,7 @@ final class MissedConfig {
       List<JobFacts> jobs) {
     PackageRecord entry = entries.get(spec.ref());
     return entry != null
+        && entry.configDigest().isEmpty()
         && GateNode.usesConfig(entry.stage())
         && (!entry.openAt(Stage.CONFIG)
             || jobs.stream()

@@ -1,6 +1,7 @@
 package io.nodewright.engine;
 
 import io.nodewright.engine.NodePlan.RolloutPlace;
+import io.nodewright.engine.rollout.BudgetHold;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
@@ -72,14 +73,20 @@ final class NodeHold {
           "DeploymentPolicy \"" + subject.view().spec().deploymentPolicy() + "\" not found",
           "create it, or name another");
     }
-    if (!place.running()) {
+    return place.running() ? Optional.empty() : notRunning(node, place);
+  }
+
+  private static Optional<Verdict> notRunning(NodeCase node, RolloutPlace place) {
+    if (place.budgetHold().isPresent()) {
+      BudgetHold budget = place.budgetHold().get();
       return hold(
-          node,
-          Reason.WAITS_FOR_BATCH,
-          place.admittedNow() ? "is picked for this batch" : "waits for its batch",
-          "");
+          node, Reason.BUDGET_EXHAUSTED, BudgetReport.cause(budget), BudgetReport.remedy(budget));
     }
-    return Optional.empty();
+    return hold(
+        node,
+        Reason.WAITS_FOR_BATCH,
+        place.admittedNow() ? "is picked for this batch" : "waits for its batch",
+        "");
   }
 
   private static Optional<Verdict> hold(

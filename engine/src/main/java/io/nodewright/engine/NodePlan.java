@@ -9,6 +9,7 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.rollout.BudgetHold;
 import io.nodewright.engine.snapshot.NodeView.NodeConditions;
 import io.nodewright.engine.status.NodeStatusRule;
 import io.nodewright.engine.status.Since;
@@ -92,17 +93,19 @@ record NodePlan(
   /// @param admittedNow whether it was picked in this pass and is not stored yet
   /// @param nodeOrder its value of `SKYHOOK_NODE_ORDER`
   /// @param waitsForDeletion why the whole deletion is held; empty when it is not
+  /// @param budgetHold what exhausts the budget of its compartment, if anything
   record RolloutPlace(
       boolean member,
       boolean running,
       boolean admittedNow,
       int nodeOrder,
-      String waitsForDeletion) {
+      String waitsForDeletion,
+      Optional<BudgetHold> budgetHold) {
     /// The same place under no number.
     RolloutPlace unnumbered() {
       return nodeOrder == 0
           ? this
-          : new RolloutPlace(member, running, admittedNow, 0, waitsForDeletion);
+          : new RolloutPlace(member, running, admittedNow, 0, waitsForDeletion, budgetHold);
     }
 
     Optional<String> deletionHold() {
@@ -132,9 +135,8 @@ record NodePlan(
       CordonEnd.run(node, work);
     }
     if (!reset) {
+      ScaleDownWork.run(node, work);
       TaintWork.run(node, work);
-    }
-    if (!reset) {
       conditions(node, work, complete, entries, place);
     }
     if (status == Status.COMPLETE && newlyComplete(node)) {

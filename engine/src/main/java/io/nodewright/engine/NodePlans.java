@@ -40,13 +40,13 @@ final class NodePlans {
   private ByName<NodePlan> plan() {
     ByName<NodeCase> nodes = scope.alike();
     BitSet picked = nodes.placesOf(step.membership().pickedAt());
-    RolloutPlace nowhere = new RolloutPlace(false, false, false, 0, held);
+    RolloutPlace nowhere = new RolloutPlace(false, false, false, 0, held, Optional.empty());
     ByName.Builder<NodePlan> plans = new ByName.Builder<>(nodes);
     for (int i = 0; i < nodes.size(); i++) {
       String name = nodes.name(i);
       boolean member = nodes.value(i).member();
-      plans.add(
-          name, plan(i, member || picked.get(i) ? place(name, member, picked.get(i)) : nowhere));
+      boolean placed = member || picked.get(i) || !step.holds().isEmpty();
+      plans.add(name, plan(i, placed ? place(name, member, picked.get(i)) : nowhere));
     }
     return plans.build();
   }
@@ -73,7 +73,8 @@ final class NodePlans {
         stored && picked && step.running().contains(node),
         picked && step.admitted().contains(node),
         picked ? step.membership().orderOf(node) : 0,
-        held);
+        held,
+        Optional.ofNullable(step.compartmentOf().get(node)).map(step.holds()::get));
   }
 
   private NodePlan plan(int which, RolloutPlace place) {

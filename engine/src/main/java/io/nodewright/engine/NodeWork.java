@@ -111,6 +111,11 @@ final class NodeWork {
     return false;
   }
 
+  /// Whether the NodeWright holds a cordon after this pass.
+  boolean holdsCordon() {
+    return node.record().cordons() ? !releasesCordon() : otherEdits.contains(new NodeEdit.Cordon());
+  }
+
   void edit(NodeEdit edit) {
     otherEdits.add(edit);
   }

@@ -69,10 +69,13 @@ final class Pass {
     ConfigGates gates = new ConfigGates(subject, scope);
     NodePlans plans = planNodes(rollout.step(), hold, gates);
     verdicts.addAll(gates.verdicts());
+    verdicts.addAll(UnsupportedNodes.verdicts(scope));
     nodeActions.addAll(TaintWork.newNodes(subject, verdicts));
     Departures departures = new Departures(subject, scope.roster().strayJobs());
     nodeActions.addAll(departures.outOfScope(scope.outside()));
-    own.addAll(new ConfigMapsOfSubject(subject, scope).actions());
+    if (!view.deletingDependents()) {
+      own.addAll(new ConfigMapsOfSubject(subject, scope).actions());
+    }
     own.addAll(gates.actions(scope.outside()));
     PublishedStatus status =
         new StatusOfSubject(subject, scope, gate, plans, rollout, gates).derive(applied(), hold);
@@ -92,8 +95,14 @@ final class Pass {
   }
 
   private NodePlans planNodes(RolloutStep step, Optional<DeletionHold> hold, ConfigGates gates) {
+    // During a foreground deletion the garbage collector would delete each new Job in mid-run.
+    String collecting =
+        subject.view().deletingDependents()
+            ? "waiting for foreground deletion to remove the NodeWright's Jobs and ConfigMaps"
+            : "";
     NodePlans plans =
-        new NodePlans(scope, step, gates, hold.map(DeletionHold::message).orElse(""), verdicts);
+        new NodePlans(
+            scope, step, gates, hold.map(DeletionHold::message).orElse(collecting), verdicts);
     planned = plans.own();
     for (PlannedNode each : planned) {
       each.plan().actions().ifPresent(nodeActions::add);
@@ -130,6 +139,7 @@ final class Pass {
     for (NodeView node : subject.seen().nodes().values()) {
       if (!all.containsKey(node.name())
           && (node.record(subject.name()).touched()
+              || node.marks().ownTaint()
               || node.conditionsOf(subject.name()).present())) {
         all.put(node.name(), new NodeCase(subject, node));
       }
@@ -180,6 +190,11 @@ final class Pass {
       own.addFirst(new Action.StampVersion(subject.view(), version));
       return;
     }
+    Optional<Action> stops = StopRecord.update(subject.view(), status);
+    if (stops.isPresent()) {
+      own.addFirst(stops.get()); // first, so that every published stop survives a restore
+      return;
+    }
     StatusChange change = new StatusChange(subject.view().status(), status);
     if (change.any()) {
       own.addFirst(new Action.WriteStatus(subject.view(), status, change.urgent()));
@@ -192,6 +207,9 @@ final class Pass {
           .transitionNote()
           .ifPresent(note -> own.add(subject.event(false, "State", status.status().word(), note)));
       own.addAll(rollout.events());
+      for (Condition raised : change.warnings()) {
+        own.add(subject.event(true, raised.type(), raised.reason(), raised.message()));
+      }
     }
   }
 

@@ -3,12 +3,15 @@ package io.nodewright.engine;
 import io.nodewright.engine.drain.Barrier;
 import io.nodewright.engine.drain.CordonFacts;
 import io.nodewright.engine.drain.CordonStep;
+import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.drain.DrainStep;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.QuietStep;
+import io.nodewright.engine.drain.TolerantPods;
 import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.DependencyGraph;
+import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NextStage;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -86,25 +89,38 @@ final class QuietNode {
     if (pods == null || !guardKnown) {
       return new QuietStep.Unseen();
     }
-    DrainStep drain =
-        DrainStep.of(
-            new DrainStep.Facts(
-                pods,
-                node.record().drainStartText(),
-                node.record().drainBlocked(),
-                subject.seen().pods().refused().getOrDefault(node.name(), List.of())),
-            subject.name(),
-            subject.view().spec().drain(),
-            subject.now());
+    DrainStep drain = drain(pods);
     return switch (drain) {
       case DrainStep.Drained _ -> new QuietStep.Quiet(!holders.own());
       case DrainStep.Call _,
+          DrainStep.Checks _,
           DrainStep.Awaits _,
           DrainStep.Held _,
           DrainStep.Pauses _,
           DrainStep.TimedOut _ ->
           new QuietStep.Drains(drain);
     };
+  }
+
+  private DrainStep drain(List<PodView> pods) {
+    DrainStep.Facts facts =
+        new DrainStep.Facts(
+            pods,
+            node.record().drainStartText(),
+            node.record().drainBlocked(),
+            subject.seen().pods().refused().getOrDefault(node.name(), List.of()));
+    DrainSettings settings = subject.view().spec().drain();
+    DrainStep drain = DrainStep.of(facts, subject.name(), settings, subject.now());
+    return drain instanceof DrainStep.Drained && gated.stream().anyMatch(this::owesReboot)
+        ? TolerantPods.step(facts, subject.name(), settings, subject.now())
+        : drain;
+  }
+
+  private boolean owesReboot(PackageSpec spec) {
+    PackageRecord entry = node.entries().get(spec.ref());
+    return entry != null
+        && OwedInterrupt.of(spec, entry, subject.changedKeys(spec)) instanceof Interrupt.Of owed
+        && owed.type() == Interrupt.Type.REBOOT;
   }
 
   /// Whether stages that need it may start.

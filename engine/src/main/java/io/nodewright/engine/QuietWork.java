@@ -78,6 +78,11 @@ final class QuietWork {
     record(step.blockers());
     switch (step) {
       case DrainStep.Call call -> call(call);
+      case DrainStep.Checks checks ->
+          checks
+              .pods()
+              .forEach(
+                  pod -> work.last(new Action.CheckEviction(pod, node.node(), subject.view())));
       case DrainStep.TimedOut(Instant began, List<PodRef> remaining, var _) ->
           tellTimeout(began, remaining);
       case DrainStep.Awaits _, DrainStep.Held _, DrainStep.Pauses _, DrainStep.Drained _ -> {}

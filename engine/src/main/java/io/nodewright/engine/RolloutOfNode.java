@@ -2,9 +2,12 @@ package io.nodewright.engine;
 
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.rollout.Disruption;
 import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.rollout.RolloutNode.Outcome;
 import io.nodewright.engine.rollout.RolloutNode.Work;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.List;
 
 /// What a node is to the batches: how it ended, whether it may run, what works there (05 §1, §3.4).
 final class RolloutOfNode {
@@ -13,21 +16,54 @@ final class RolloutOfNode {
 
   /// The node as batches look at it.
   static RolloutNode of(NodeCase node) {
-    Outcome outcome = outcome(node);
     return new RolloutNode(
-        node.node().labels(), outcome, outcome != Outcome.BLOCKED && eligible(node), work(node));
+        node.node().labels(),
+        outcome(node),
+        !blocked(node) && eligible(node),
+        work(node),
+        disruption(node));
+  }
+
+  /// What counts against the budget. The ignore label is how users give up a node's slot.
+  private static Disruption disruption(NodeCase node) {
+    return node.ignored() ? Disruption.NONE : new Disruption(cordon(node), work(node) == Work.JOB);
+  }
+
+  private static Disruption.Cordon cordon(NodeCase node) {
+    if (node.record().cordons()) {
+      return Disruption.Cordon.HELD;
+    }
+    if (!node.member() || !node.quiet().needed()) {
+      return Disruption.Cordon.NONE;
+    }
+    return node.busy() ? Disruption.Cordon.PENDING : Disruption.Cordon.WANTED;
+  }
+
+  /// Nodes that left the selector and still have the subject's cordon or an unfinished Job.
+  static List<String> departed(Subject subject, List<NodeView> outside) {
+    return outside.stream()
+        .filter(view -> !view.ignored() && view.record(subject.name()).touched())
+        .map(view -> new NodeCase(subject, view))
+        .filter(node -> node.record().cordons() || work(node) == Work.JOB)
+        .map(NodeCase::name)
+        .toList();
+  }
+
+  private static boolean blocked(NodeCase node) {
+    return node.ignored() || !node.untolerated().isEmpty() || node.nameTaken().isPresent();
   }
 
   private static Outcome outcome(NodeCase node) {
     if (node.complete() || throughWithDeletion(node)) {
       return Outcome.COMPLETE;
     }
-    if (node.ignored() || !node.untolerated().isEmpty() || node.nameTaken().isPresent()) {
-      return Outcome.BLOCKED;
-    }
+
     boolean failed = FailedStages.timeOut(node, node.entries()) || node.quiet().timedOut();
     // What failed on a node that starts over after a reboot is forgotten: it needs its place.
-    return failed && !node.reboot().due() ? Outcome.ERRORING : Outcome.NONE;
+    if (failed && !node.reboot().due() && !node.ignored()) {
+      return Outcome.ERRORING;
+    }
+    return blocked(node) ? Outcome.BLOCKED : Outcome.NONE;
   }
 
   /// In a deletion a node on which nothing runs and nothing is to be uninstalled is through,

@@ -39,11 +39,12 @@ final class RolloutOfSubject {
   RolloutOfSubject(Subject subject, Scope scope) {
     this.subject = subject;
     this.stands = subject.heldByPolicy();
-    this.compartments = compartments(subject, scope.alike().size());
-    this.step = stands ? RolloutStep.standing(remembered()) : step(scope);
+    List<String> departed = RolloutOfNode.departed(subject, scope.outside());
+    this.compartments = compartments(subject, scope.alike().size() + departed.size());
+    this.step = stands ? RolloutStep.standing(remembered()) : step(scope, departed);
   }
 
-  private RolloutStep step(Scope scope) {
+  private RolloutStep step(Scope scope, List<String> departed) {
     ByName<NodeCase> alike = scope.alike();
     ByName.Builder<RolloutNode> nodes = new ByName.Builder<>(alike);
     for (int place = 0; place < alike.size(); place++) {
@@ -54,6 +55,7 @@ final class RolloutOfSubject {
         compartments,
         nodes.build(),
         scope.selection(),
+        departed,
         subject.view().deleting(),
         subject.now());
   }
@@ -87,7 +89,7 @@ final class RolloutOfSubject {
   /// What the status remembers, with the resets of 05 §9 that a changed package version asks for.
   private Membership remembered() {
     PublishedStatus status = subject.view().status();
-    SortedMap<String, BatchState> batches = new TreeMap<>();
+    SortedMap<String, BatchState> batches = StopRecord.restored(subject.view());
     status.compartments().forEach((name, compartment) -> batches.put(name, compartment.batch()));
     batches.values().removeIf(state -> state.equals(BatchState.NONE));
     Membership memory =

@@ -34,6 +34,7 @@ final class Roster {
   private final SortedMap<String, Looks> looks = new TreeMap<>();
   private final BitSet apart = new BitSet();
   private final BitSet untouched = new BitSet();
+  private final BitSet linux = new BitSet();
   private @Nullable ByName<String> bootIds;
 
   /// Places of the nodes that a selector matches.
@@ -167,6 +168,7 @@ final class Roster {
     }
     apart.set(place, before.apart.get(old));
     untouched.set(place, before.untouched.get(old));
+    linux.set(place, before.linux.get(old));
   }
 
   private void see(int place) {
@@ -182,10 +184,12 @@ final class Roster {
     if (!node.taints().isEmpty()
         || node.ignored()
         || node.unschedulable()
-        || node.persistentCordon()) {
+        || node.persistentCordon()
+        || node.marks().scaleDown().ours()) {
       apart.set(place);
     }
     untouched.set(place, node.untouched());
+    linux.set(place, node.linux());
   }
 
   /// The boot IDs that the nodes report, by name.
@@ -251,6 +255,11 @@ final class Roster {
       found.set(next++, all.get(place));
     }
     return found;
+  }
+
+  /// Places of the Linux nodes; not to be changed.
+  BitSet linux() {
+    return linux;
   }
 
   /// Whether any node is new.

@@ -11,6 +11,7 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// The runtime-required taint in one pass (05 §13): the same answer in the pass of every
 /// NodeWright, since it looks at all of them.
@@ -45,7 +46,10 @@ final class RuntimeGate {
 
   /// What is done about the node's taint now.
   TaintStep step(NodeView node) {
-    if (open()) {
+    if (abandoned(node, _ -> true)) {
+      return new TaintStep.Remove(List.of(configured()), false);
+    }
+    if (open() || !node.linux()) {
       return LEAVE;
     }
     List<Taint> recognised = taint.recognised(node.taints());
@@ -59,6 +63,17 @@ final class RuntimeGate {
       }
     }
     return TaintStep.of(recognised, node.untouched(), selecting);
+  }
+
+  /// Whether the node has a taint that the operator added and no NodeWright needs any more.
+  ///
+  /// @param remaining which NodeWrights to consider
+  boolean abandoned(NodeView node, Predicate<NodeWrightView> remaining) {
+    return node.marks().ownTaint()
+        && node.taints().contains(configured())
+        && required.stream()
+            .filter(remaining)
+            .noneMatch(each -> each.spec().nodeSelector().matches(node.labels()));
   }
 
   /// Whether the node is new and has to get the taint first: until then it is in no NodeWright's

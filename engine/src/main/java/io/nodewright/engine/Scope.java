@@ -8,6 +8,7 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes as the subject of a pass has to do with them: those in scope, each with what was seen
@@ -93,5 +94,21 @@ final class Scope {
   /// Which of those in scope a selector matches.
   Selection selection() {
     return selector -> roster.selected(selector, inScope);
+  }
+
+  /// Selected nodes that do not run Linux.
+  List<String> unsupported() {
+    return selectedOutside().filter(node -> !node.linux()).map(NodeView::name).toList();
+  }
+
+  /// Whether a selected node will enter the scope once it has its runtime-required taint.
+  boolean anyAwaitsTaint() {
+    return selectedOutside().anyMatch(NodeView::linux);
+  }
+
+  private Stream<NodeView> selectedOutside() {
+    BitSet places = (BitSet) roster.selected(subject.view().spec().nodeSelector()).clone();
+    places.andNot(inScope);
+    return places.stream().mapToObj(roster.nodes()::value);
   }
 }

@@ -195,6 +195,9 @@ final class StageStarts {
     }
     Subject subject = node.subject();
     holds.started();
+    if (record.stage() == Stage.CONFIG) {
+      work.put(record.withConfigDigest(subject.deliveredDigest(spec)));
+    }
     started.add(
         new StageJob(
             new JobKey(subject.name(), spec.ref(), record.stage(), node.name()),

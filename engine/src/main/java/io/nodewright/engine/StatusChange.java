@@ -64,6 +64,17 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
         .toList();
   }
 
+  /// Newly raised conditions that also get a Warning event.
+  List<Condition> warnings() {
+    return after.conditions().stream()
+        .filter(
+            condition ->
+                condition.type().equals(BudgetReport.CONDITION)
+                    || condition.type().equals(UnsupportedNodes.CONDITION))
+        .filter(condition -> !claims(before).contains(claim(condition)))
+        .toList();
+  }
+
   private static <V> boolean gained(SortedMap<String, V> before, SortedMap<String, V> after) {
     return !after.equals(before)
         && after.entrySet().stream()

@@ -6,6 +6,7 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.ordering.OrderGate;
 import io.nodewright.engine.rollout.Membership;
+import io.nodewright.engine.status.Conditions;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.PublishedStatus.CompartmentStatus;
 import io.nodewright.engine.status.RollUp;
@@ -68,24 +69,45 @@ final class StatusOfSubject {
         complete.add(name);
       }
     }
-    ByName<Status> statuses = statusOf.build();
-    Status status = status(found, complete.size() == plans.size());
-    Membership membership = rollout.membership(status);
+
+    Status rollUp = status(found, complete.size() == plans.size());
+    return publish(
+        new Nodes(rollUp, statusOf.build(), stateOf.build(), complete, inProgress), applied, hold);
+  }
+
+  /// The nodes' plans, summed up.
+  private record Nodes(
+      Status rollUp,
+      ByName<Status> statuses,
+      ByName<NodeState.Known> states,
+      List<String> complete,
+      int inProgress) {}
+
+  private PublishedStatus publish(
+      Nodes nodes, Optional<String> applied, Optional<DeletionHold> hold) {
+    Readiness readiness = new Readiness(subject, scope, gates);
+    Status status = readiness.status(nodes.rollUp());
+    Membership membership = rollout.membership(nodes.rollUp());
     SortedMap<String, CompartmentStatus> compartments = rollout.published(membership, plans);
     PublishedStatus before = subject.view().status();
+    String stopped = rollout.stopped(compartments, plans);
+    Optional<Readiness.Stall> stall =
+        readiness.stall(status, nodes.statuses(), rollout.step(), stopped);
+    Conditions conditions =
+        new ConditionsOfSubject(subject, scope, planned.own())
+            .all(status, nodes.statuses(), nodes.complete(), applied, stopped, hold);
+    BudgetReport.addTo(conditions, rollout.step().holds());
+    readiness.addTo(conditions, stall);
     return new PublishedStatus(
         status,
         true,
-        status == Status.COMPLETE && !gates.pending()
-            ? subject.view().generation()
-            : before.observedGeneration(),
-        statuses,
-        stateOf.build(),
-        inProgress,
-        complete.size() + "/" + plans.size(),
+        readiness.observedGeneration(status, stall.isPresent()),
+        nodes.statuses(),
+        nodes.states(),
+        nodes.inProgress(),
+        nodes.complete().size() + "/" + plans.size(),
         packageList(),
-        new ConditionsOfSubject(subject, scope, planned.own())
-            .all(status, statuses, complete, applied, rollout.stopped(compartments, plans), hold),
+        conditions.all(),
         membership.pickedAt(),
         membership.orderOffset(),
         membership.order(),

@@ -1,6 +1,7 @@
 package io.nodewright.engine;
 
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.configgate.ConfigDigest;
 import io.nodewright.engine.lifecycle.DependencyGraph;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -38,6 +39,7 @@ final class Subject {
   private final SortedMap<PackageRef, ConfigMapView> configMaps = new TreeMap<>();
   private final SortedMap<String, List<String>> changedKeys;
   private final boolean anyVersionChanged;
+  private final SortedMap<PackageRef, String> digests = new TreeMap<>();
   private final String packagesFingerprint;
   private final SortedSet<String> staleMetadata = new TreeSet<>();
   private final SortedSet<String> refusedOn = new TreeSet<>();
@@ -218,6 +220,12 @@ final class Subject {
     return configMap(spec.ref())
         .map(map -> (SortedSet<String>) new TreeSet<>(map.data().keySet()))
         .orElseGet(() -> new TreeSet<>(spec.configMap().keySet()));
+  }
+
+  /// The digest of the data that the package's ConfigMap holds, which must exist.
+  String deliveredDigest(PackageSpec spec) {
+    return digests.computeIfAbsent(
+        spec.ref(), ref -> ConfigDigest.of(spec, configMap(ref).orElseThrow().data()));
   }
 
   /// Whether this is the first pass that publishes for the present generation.

@@ -5,6 +5,7 @@ import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.drain.PersistentCordon;
 import io.nodewright.engine.gate.TaintStep;
+import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
@@ -79,9 +80,7 @@ final class TaintWork {
   static void run(NodeCase node, NodeWork work) {
     TaintStep step = node.taintStep();
     if (step instanceof TaintStep.Remove remove && !work.releasesCordon()) {
-      work.edit(new NodeEdit.RemoveTaints(remove.taints()));
-      work.then(
-          node.event(false, "AutoTaint", "Untainted", "runtime-required taint removed")); // RE6
+      remove(node, work, remove.taints());
       persistentCordon(node, work, remove.cordon());
       return;
     }
@@ -94,6 +93,11 @@ final class TaintWork {
           "see NodeWright " + by.getFirst());
     }
     persistentCordon(node, work, false);
+  }
+
+  static void remove(NodeCase node, NodeWork work, List<Taint> taints) {
+    work.edit(new NodeEdit.RemoveTaints(taints));
+    work.then(node.event(false, "AutoTaint", "Untainted", "runtime-required taint removed"));
   }
 
   private static void persistentCordon(NodeCase node, NodeWork work, boolean asked) {

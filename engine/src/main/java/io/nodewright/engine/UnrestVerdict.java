@@ -1,5 +1,6 @@
 package io.nodewright.engine;
 
+import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.drain.DrainStep;
 import io.nodewright.engine.drain.DrainTexts;
@@ -56,6 +57,12 @@ final class UnrestVerdict {
     return switch (drain) {
       case DrainStep.Call call ->
           draining(call.since(), Stream.of(call.evict(), call.delete(), call.awaited()));
+      case DrainStep.Checks(var since, var _, var by) ->
+          verdict(
+              Reason.DRAIN_BLOCKED,
+              "the reboot is blocked: " + DrainTexts.blockers(by),
+              new Since.At(since),
+              remedy(by));
       case DrainStep.Awaits awaits -> draining(awaits.since(), Stream.of(awaits.awaited()));
       case DrainStep.Held(var since, var by) ->
           verdict(
@@ -69,7 +76,7 @@ final class UnrestVerdict {
               "the drain is refused: %s; tried again at %s"
                   .formatted(DrainTexts.blockers(by), DrainStart.of(until)),
               new Since.At(since),
-              "give the budget room, or the workload another replica");
+              remedy(by));
       case DrainStep.TimedOut(var since, var remaining, var by) ->
           verdict(
               Reason.DRAIN_TIMED_OUT,
@@ -81,6 +88,16 @@ final class UnrestVerdict {
               new Since.At(since),
               "remove what is left; the drain goes on by itself");
       case DrainStep.Drained _ -> throw new IllegalStateException("the node is drained");
+    };
+  }
+
+  private static String remedy(List<DrainBlocker> by) {
+    return switch (by.getFirst().reason()) {
+      case POD_DISRUPTION_BUDGET -> "give the budget room, or the workload another replica";
+      case EVICTION_FAILED -> "fix the cause of the error, or delete the pod";
+      case POD_RECREATED ->
+          "remove nodeName from the workload, scale it down, or let it tolerate node.kubernetes.io/unschedulable";
+      case UNMANAGED_POD, EMPTY_DIR_DATA -> "remove these pods, or change drainConfig";
     };
   }
 

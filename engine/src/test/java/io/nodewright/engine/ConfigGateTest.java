@@ -464,9 +464,13 @@ class ConfigGateTest {
               assertEquals(List.of(), events(fleet, "ConfigNotKnown"));
             }),
         row(
-            "L40 a package added again counts as done, and that its config is not known is said",
+            "L40 without a digest, a package added again counts as done, and that its config is not known is said",
             () -> {
-              TestFleet fleet = done("n1", "n2").edit("nw", aNodeWright("nw")).settle();
+              TestFleet fleet =
+                  done("n1", "n2")
+                      .withoutConfigDigests("nw")
+                      .edit("nw", aNodeWright("nw"))
+                      .settle();
               assertEquals(List.of(), fleet.configMaps());
               fleet.edit("nw", nw("2")).pass("nw");
               assertEquals(
@@ -525,7 +529,7 @@ class ConfigGateTest {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.complete("n1", "p").settle();
               assertEquals("config", fleet.running("n1", "p"));
-              fleet.loseConfigMaps().pass("nw");
+              fleet.withoutConfigDigests("nw").loseConfigMaps().pass("nw");
               assertEquals(1, events(fleet, "ConfigNotKnown").size());
               fleet.settle();
               assertEquals("config", fleet.running("n1", "p"));
@@ -535,7 +539,7 @@ class ConfigGateTest {
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.complete("n1", "p").settle().complete("n1", "p");
-              fleet.loseConfigMaps().pass("nw");
+              fleet.withoutConfigDigests("nw").loseConfigMaps().pass("nw");
               assertEquals(1, events(fleet, "ConfigNotKnown").size());
             }),
         row(
@@ -549,14 +553,15 @@ class ConfigGateTest {
               assertEquals("config", fleet.running("n1", "p"));
             }),
         row(
-            "LO3 nodes that are not selected any more keep the old data, and that is said once",
+            "LO3 deselected nodes without a digest keep the old data, and that is said once",
             () -> {
               TestFleet fleet =
                   new TestFleet()
                       .node(aNode("n1").label("zone", "east"))
                       .node(aNode("n2").label("zone", "east"))
                       .nodeWright(nw("1").selecting("zone", "east"))
-                      .runToTheEnd();
+                      .runToTheEnd()
+                      .withoutConfigDigests("nw");
               fleet.relabel("n1", "zone", "west").settle();
               fleet.edit("nw", nw("2").selecting("zone", "east"));
               List<String> told = new ArrayList<>();

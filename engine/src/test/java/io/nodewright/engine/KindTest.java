@@ -98,7 +98,8 @@ class KindTest {
     for (NodeCase node : scope.cases().values()) {
       Kind kind = node.kind();
       for (boolean admitted : new boolean[] {false, true}) {
-        RolloutPlace place = new RolloutPlace(node.member(), false, admitted, 3, "");
+        RolloutPlace place =
+            new RolloutPlace(node.member(), false, admitted, 3, "", Optional.empty());
         if (kind != null && kind.plan(place, gates).isPresent()) {
           NodeCase alone =
               new NodeCase(subject, node.node(), node.jobs(), node.order(), node.member());

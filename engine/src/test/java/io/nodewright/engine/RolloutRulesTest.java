@@ -165,14 +165,14 @@ class RolloutRulesTest {
                   fleet.condition("nw", "TaintNotTolerable").orElseThrow().message());
             }),
         row(
-            "R11 PreferNoSchedule counts too",
+            "R11 PreferNoSchedule never blocks",
             () -> {
               TestFleet fleet =
                   new TestFleet()
                       .node(aNode("n1").taint("x", "", "PreferNoSchedule"))
                       .nodeWright(nw())
                       .settle();
-              assertEquals(Status.BLOCKED, fleet.status("n1", "nw"));
+              assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
             "R12 a member at work that turns NotReady keeps its slot",
@@ -263,10 +263,10 @@ class RolloutRulesTest {
               assertFalse(batch.shouldStop());
             }),
         row(
-            "R22 a count of 0 admits one",
+            "R22 a count of 0 admits no node",
             () -> {
               TestFleet fleet = fleet(2, new Budget.Count(0)).settle();
-              assertEquals(List.of("n1"), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesAtWork());
               assertEquals(0, compartment(fleet).ceiling());
             }),
         row(

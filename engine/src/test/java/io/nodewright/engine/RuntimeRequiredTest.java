@@ -155,11 +155,7 @@ class RuntimeRequiredTest {
               assertEquals(
                   List.of("Node: runtime-required taint applied"), fleet.events("Tainted"));
               assertInstanceOf(
-                  Action.TaintNode.class,
-                  fleet.taken().stream()
-                      .filter(action -> !(action instanceof Action.WriteStatus))
-                      .findFirst()
-                      .orElseThrow());
+                  Action.TaintNode.class, fleet.last().nodes().getFirst().actions().getFirst());
               assertEquals("WAITS_FOR_TAINT", fleet.verdict("n1", ""));
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
               assertEquals(NodeRecord.NONE, fleet.view("n1").record("nw"));
@@ -197,7 +193,7 @@ class RuntimeRequiredTest {
                 fleet.pass("nw");
                 fleet.pass("plain");
               }
-              assertEquals(Status.COMPLETE, fleet.published("nw").status());
+              assertEquals(Status.IN_PROGRESS, fleet.published("nw").status());
               assertEquals(0, fleet.published("nw").nodeStatus().size());
               assertTrue(fleet.view("n1").untouched());
               assertFalse(fleet.pass("nw").nodes().isEmpty()); // tried again in each pass

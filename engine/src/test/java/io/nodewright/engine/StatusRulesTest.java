@@ -43,7 +43,11 @@ class StatusRulesTest {
         arguments("LN3 complete", from(3), COMPLETE),
         arguments("LN4 disabled", from(4), DISABLED),
         arguments("LN5 ignored", from(5), BLOCKED),
-        arguments("LN6 tainted", from(6), BLOCKED),
+        arguments(
+            "LN6 tainted",
+            new NodeStatusRule(false, false, false, false, false, true, true, false, true, true),
+            BLOCKED),
+        arguments("LN6 a failure outranks a taint", from(6), ERRORING),
         arguments("LN7 waits for order", from(7), WAITING),
         arguments("LN8 timed out", from(8), ERRORING),
         arguments("LN9 policy missing", from(9), UNKNOWN),

@@ -25,6 +25,7 @@ import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.MetadataView;
+import io.nodewright.engine.snapshot.NodeMarks;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -122,7 +123,8 @@ public final class TestFleet {
                 view.ignored(),
                 "boot-" + next(),
                 view.records(),
-                view.conditions()));
+                view.conditions(),
+                view.marks()));
   }
 
   public TestFleet policy(PolicyView policy) {
@@ -165,11 +167,19 @@ public final class TestFleet {
     return all;
   }
 
-  /// What comes before a taint that is not allowed; the rest of that list is dropped.
+  /// The actions up to a denied taint or a refused dry-run eviction, either of which ends a list.
   private List<Action> untilDenied(List<Action> list) {
-    return list.stream()
-        .takeWhile(action -> !(taintsDenied && action instanceof Action.TaintNode))
-        .toList();
+    List<Action> run = new ArrayList<>();
+    for (Action action : list) {
+      if (taintsDenied && action instanceof Action.TaintNode) {
+        break;
+      }
+      run.add(action);
+      if (action instanceof Action.CheckEviction check && pods.guarded(check.pod())) {
+        break;
+      }
+    }
+    return run;
   }
 
   /// Whether the API server refuses to taint nodes.
@@ -247,6 +257,16 @@ public final class TestFleet {
   public TestFleet editConfigMap(String nodeWright, String key, SortedMap<String, String> data) {
     ConfigMapView map = Optional.ofNullable(configMaps.get(nodeWright + "-" + key)).orElseThrow();
     replace(map, data, map.gateOpen());
+    return this;
+  }
+
+  /// Makes the records look like those of an operator that wrote no config digest.
+  public TestFleet withoutConfigDigests(String nodeWright) {
+    for (String node : List.copyOf(nodes.keySet())) {
+      SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(entries(node, nodeWright));
+      entries.replaceAll((_, entry) -> entry.withConfigDigest(""));
+      record(node, nodeWright, new NodeState.Known(entries));
+    }
     return this;
   }
 
@@ -513,7 +533,9 @@ public final class TestFleet {
             old.operatorVersion(),
             edited.spec(),
             edited.specProblems(),
-            old.status()));
+            old.status(),
+            old.stoppedCompartments(),
+            old.deletingDependents()));
     return this;
   }
 
@@ -534,7 +556,9 @@ public final class TestFleet {
             old.operatorVersion(),
             old.spec(),
             old.specProblems(),
-            old.status()));
+            old.status(),
+            old.stoppedCompartments(),
+            old.deletingDependents()));
     return this;
   }
 
@@ -573,7 +597,8 @@ public final class TestFleet {
                 view.ignored(),
                 view.bootId(),
                 view.records(),
-                view.conditions()));
+                view.conditions(),
+                view.marks()));
   }
 
   public TestFleet record(String node, String nodeWright, NodeState state) {
@@ -740,7 +765,7 @@ public final class TestFleet {
       case Action.ConfirmGone _, Action.ConfirmPods _, Action.ConfirmNode _ -> {}
       case Action.LookAtName(Refusal refusal, NodeWrightView _) -> refusals.remove(refusal.key());
       case Action.TaintNode(NodeView seen, NodeWrightView _, Taint taint) ->
-          change(seen.name(), view -> tainted(view, taint));
+          change(seen.name(), view -> tainted(view, taint)).ownTaint(seen.name(), true);
       case Action.SetNodeConditions(NodeView seen, String nodeWright, var wanted) ->
           nodes.computeIfPresent(
               seen.name(), (_, view) -> withConditions(view, nodeWright, wanted));
@@ -793,6 +818,10 @@ public final class TestFleet {
       case Action.WriteStatus(NodeWrightView seen, PublishedStatus status, boolean _) ->
           change(seen, seen.finalizer(), seen.operatorVersion(), status);
       case Action.RecordEvent _ -> {}
+      case Action.RecordStops(NodeWrightView seen, var stopped) ->
+          metadata(seen, stopped, seen.deletingDependents());
+      case Action.CheckEviction(var pod, var _, var nodeWright) ->
+          pods.check(pod, nodeWright.name(), now);
       case Action.CreateInterruptJob(InterruptJob job) -> create(job);
       case Action.EndInterruptJob(JobFacts seen, int _, String cause) ->
           jobs.computeIfPresent(
@@ -833,7 +862,9 @@ public final class TestFleet {
             version,
             current.spec(),
             current.specProblems(),
-            status));
+            status,
+            current.stoppedCompartments(),
+            current.deletingDependents()));
   }
 
   /// A create that meets one without an owner takes it over as it is.
@@ -989,10 +1020,13 @@ public final class TestFleet {
       case NodeEdit.PlacePersistentCordon _ -> cordon(node, true).persistentCordon(node, true);
       case NodeEdit.RemoveTaints(List<Taint> gone) ->
           taint(
-              node,
-              view(node).taints().stream()
-                  .filter(taint -> !gone.contains(taint))
-                  .toArray(Taint[]::new));
+                  node,
+                  view(node).taints().stream()
+                      .filter(taint -> !gone.contains(taint))
+                      .toArray(Taint[]::new))
+              .ownTaint(node, false);
+      case NodeEdit.PreventScaleDown _ -> scaleDown(node, true);
+      case NodeEdit.AllowScaleDown _ -> scaleDown(node, false);
       case NodeEdit.PutRebooted _,
           NodeEdit.PutRecords _,
           NodeEdit.PutStatus _,
@@ -1001,6 +1035,72 @@ public final class TestFleet {
           NodeEdit.PutDrainBlocked _,
           NodeEdit.Remove _ -> {}
     }
+  }
+
+  private void metadata(NodeWrightView v, SortedMap<String, Integer> stopped, boolean foreground) {
+    nodeWrights.put(
+        v.name(),
+        new NodeWrightView(
+            v.name(),
+            v.uid(),
+            next(),
+            v.generation(),
+            v.created(),
+            v.paused(),
+            v.disabled(),
+            v.deleting(),
+            v.finalizer(),
+            v.operatorVersion(),
+            v.spec(),
+            v.specProblems(),
+            v.status(),
+            stopped,
+            foreground));
+  }
+
+  /// Adds or removes the garbage collector's `foregroundDeletion` finalizer.
+  public TestFleet deletingDependents(String name, boolean on) {
+    metadata(nodeWright(name), nodeWright(name).stoppedCompartments(), on);
+    return this;
+  }
+
+  /// Another field manager claims `spec.unschedulable`.
+  public TestFleet claimCordon(String node, String manager) {
+    return marks(node, m -> new NodeMarks(List.of(manager), m.ownTaint(), m.scaleDown()));
+  }
+
+  private void ownTaint(String node, boolean own) {
+    marks(node, m -> new NodeMarks(m.cordonClaims(), own, m.scaleDown()));
+  }
+
+  private void scaleDown(String node, boolean prevented) {
+    marks(
+        node,
+        m ->
+            new NodeMarks(
+                m.cordonClaims(),
+                m.ownTaint(),
+                new NodeMarks.ScaleDown(prevented, List.of(), List.of())));
+  }
+
+  private TestFleet marks(String node, UnaryOperator<NodeMarks> edit) {
+    return change(
+        node,
+        v ->
+            new NodeView(
+                v.name(),
+                v.uid(),
+                next(),
+                v.labels(),
+                v.taints(),
+                v.unschedulable(),
+                v.persistentCordon(),
+                v.untouched(),
+                v.ignored(),
+                v.bootId(),
+                v.records(),
+                v.conditions(),
+                edit.apply(v.marks())));
   }
 
   /// Somebody cordons or uncordons the node.
@@ -1027,7 +1127,8 @@ public final class TestFleet {
         view.ignored(),
         view.bootId(),
         view.records(),
-        view.conditions());
+        view.conditions(),
+        view.marks());
   }
 
   private NodeView scheduled(NodeView view, boolean unschedulable, boolean persistent) {
@@ -1043,7 +1144,8 @@ public final class TestFleet {
         view.ignored(),
         view.bootId(),
         view.records(),
-        view.conditions());
+        view.conditions(),
+        view.marks());
   }
 
   /// The annotation `cordon_<nw>` of any NodeWright, there or not.
@@ -1261,6 +1363,8 @@ public final class TestFleet {
               r.drainBlocked());
       case NodeEdit.UnmarkPersistentCordon _,
           NodeEdit.PlacePersistentCordon _,
+          NodeEdit.PreventScaleDown _,
+          NodeEdit.AllowScaleDown _,
           NodeEdit.RemoveTaints _ ->
           r;
     };
@@ -1332,7 +1436,8 @@ public final class TestFleet {
         ignored,
         view.bootId(),
         records,
-        view.conditions());
+        view.conditions(),
+        view.marks());
   }
 
   private NodeView withConditions(
@@ -1355,7 +1460,8 @@ public final class TestFleet {
         view.ignored(),
         view.bootId(),
         view.records(),
-        conditions);
+        conditions,
+        view.marks());
   }
 
   private TestFleet end(String node, String packageName, UnaryOperator<JobFacts> change) {

@@ -74,6 +74,21 @@ public final class TestPods {
     return since;
   }
 
+  boolean guarded(PodRef pod) {
+    return budgets.containsKey(pod.name());
+  }
+
+  void check(PodRef pod, String nodeWright, Instant now) {
+    calls.add("check " + pod.name());
+    refused.removeIf(each -> each.pod().equals(pod));
+    String message = budgets.get(pod.name());
+    if (message == null) {
+      pods.computeIfPresent(pod.name(), (_, view) -> view.withDisruptionAllowed());
+    } else {
+      refused.add(new Refused(pod, nodeWright, message, now));
+    }
+  }
+
   void call(String verb, PodRef pod, String nodeWright, Duration grace, Instant now) {
     PodView there = pods.get(pod.name());
     calls.add(verb + " " + pod.name() + (grace.isNegative() ? "" : " " + grace.toSeconds() + "s"));

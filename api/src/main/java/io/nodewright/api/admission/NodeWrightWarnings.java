@@ -1,5 +1,6 @@
 package io.nodewright.api.admission;
 
+import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.UninstallSettings;
@@ -8,6 +9,7 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Version;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ final class NodeWrightWarnings {
     warnings.missingPolicy();
     warnings.withoutRuntimeRequired();
     warnings.eachPackage(warnings::lateInterrupt);
+    warnings.zeroBudget();
     return warnings.found;
   }
 
@@ -105,6 +108,22 @@ final class NodeWrightWarnings {
               "W6",
               "deploymentPolicy \"%s\" not found; the rollout is blocked until it exists"
                   .formatted(policy)));
+    }
+  }
+
+  private void zeroBudget() {
+    InterruptionBudget budget = write.spec().interruptionBudget();
+    if (budget != null && Objects.equals(budget.percent(), 0)) {
+      found.add(
+          new Warning(
+              "W10",
+              "interruptionBudget.percent: 0 still allows one node at a time; use count: 0 to allow none"));
+    }
+    if (budget != null && Objects.equals(budget.count(), 0)) {
+      found.add(
+          new Warning(
+              "W10",
+              "interruptionBudget.count: 0 admits no node; nothing is installed or uninstalled until it is raised"));
     }
   }
 

@@ -17,6 +17,9 @@ final class MemberReader {
   /// Member of our own: the place of a run among the runs of a package's recorded versions.
   static final String SEQUENCE = "sequence";
 
+  /// Member of our own: identifies the configMap that the node ran.
+  static final String CONFIG_DIGEST = "configDigest";
+
   private final String text;
   private final String key;
   private final SortedMap<String, String> unknown = new TreeMap<>();
@@ -29,6 +32,7 @@ final class MemberReader {
   private int restarts;
   private boolean interruptPending;
   private int sequence;
+  private String configDigest = "";
 
   /// @param text the whole annotation, of which unknown members are cut out as they are
   /// @param key the member's key
@@ -62,7 +66,8 @@ final class MemberReader {
           "stage",
           "state",
           "restarts",
-          "interruptPending" ->
+          "interruptPending",
+          CONFIG_DIGEST ->
           true;
       default -> false;
     };
@@ -79,6 +84,7 @@ final class MemberReader {
       case "restarts" -> restarts = count(json);
       case "interruptPending" -> interruptPending = flag(json);
       case SEQUENCE -> sequence(json);
+      case CONFIG_DIGEST -> configDigest = string(json, field);
       default -> unknown.put(field, raw(json)); // LR5
     }
   }
@@ -101,7 +107,8 @@ final class MemberReader {
           restarts,
           interruptPending,
           sequence,
-          unknown);
+          unknown,
+          configDigest);
     } catch (IllegalArgumentException e) {
       throw malformed(String.valueOf(e.getMessage()));
     }

@@ -65,7 +65,7 @@ public final class NodePatches {
     if (unannotated) {
       addMap(ANNOTATIONS, tests, changes);
     }
-    action.edits().forEach(edit -> schedule(edit, seen, tests, changes));
+    action.edits().forEach(edit -> schedule(edit, seen, unannotated, tests, changes));
     for (NodeEdit.Key key : NodeEdit.Key.values()) {
       String old = before.text(key);
       String wanted = after.text(key);
@@ -95,23 +95,24 @@ public final class NodePatches {
   /// Whether the patch rests on keys that are not there, so that it names the version of the node:
   /// the one in the view may be older than the last heartbeat, and the node is read anew first.
   public static boolean restsOnAbsentKeys(PatchNode action) {
-    return action.edits().stream().anyMatch(NodeEdit.ReleaseCordon.class::isInstance);
+    return action.edits().stream()
+        .anyMatch(
+            edit ->
+                edit instanceof NodeEdit.ReleaseCordon || edit instanceof NodeEdit.AllowScaleDown);
   }
 
   /// What an edit changes beside the keys of the NodeWright.
   private static void schedule(
-      NodeEdit edit, NodeView seen, List<PatchOperation> tests, List<PatchOperation> changes) {
+      NodeEdit edit,
+      NodeView seen,
+      boolean unannotated,
+      List<PatchOperation> tests,
+      List<PatchOperation> changes) {
     switch (edit) {
-      case NodeEdit.Cordon _ -> {
-        // `false` is not stored: the API server leaves it out.
-        tests.add(
-            seen.unschedulable()
-                ? new PatchOperation.TestOn(UNSCHEDULABLE)
-                : new PatchOperation.TestAbsent(UNSCHEDULABLE));
-        if (!seen.unschedulable()) {
-          changes.add(new PatchOperation.SwitchOn(UNSCHEDULABLE));
-        }
-      }
+      case NodeEdit.Cordon _ -> cordon(seen, tests, changes);
+      case NodeEdit.PreventScaleDown _ ->
+          ScaleDownGuards.add(seen.marks().scaleDown(), unannotated, tests, changes);
+      case NodeEdit.AllowScaleDown _ -> ScaleDownGuards.remove(seen.marks().scaleDown(), changes);
       case NodeEdit.ReleaseCordon(boolean uncordon) -> {
         if (uncordon && seen.unschedulable()) {
           tests.add(new PatchOperation.TestOn(UNSCHEDULABLE));
@@ -125,13 +126,7 @@ public final class NodePatches {
                 JsonPatch.pointer("metadata", ANNOTATIONS, Keys.RUNTIME_REQUIRED_CORDON)));
       }
       case NodeEdit.PlacePersistentCordon _ -> {
-        tests.add(
-            seen.unschedulable()
-                ? new PatchOperation.TestOn(UNSCHEDULABLE)
-                : new PatchOperation.TestAbsent(UNSCHEDULABLE));
-        if (!seen.unschedulable()) {
-          changes.add(new PatchOperation.SwitchOn(UNSCHEDULABLE));
-        }
+        cordon(seen, tests, changes);
         changes.add(
             new PatchOperation.Add(
                 JsonPatch.pointer("metadata", ANNOTATIONS, Keys.RUNTIME_REQUIRED_CORDON),
@@ -145,6 +140,16 @@ public final class NodePatches {
           NodeEdit.PutDrainStart _,
           NodeEdit.PutDrainBlocked _,
           NodeEdit.Remove _ -> {}
+    }
+  }
+
+  private static void cordon(
+      NodeView seen, List<PatchOperation> tests, List<PatchOperation> changes) {
+    if (seen.unschedulable()) {
+      tests.add(new PatchOperation.TestOn(UNSCHEDULABLE));
+    } else {
+      tests.add(new PatchOperation.TestAbsent(UNSCHEDULABLE)); // the API server omits `false`
+      changes.add(new PatchOperation.SwitchOn(UNSCHEDULABLE));
     }
   }
 
@@ -190,6 +195,8 @@ public final class NodePatches {
       case NodeEdit.PutRebooted(String resourceId) -> after.put(NodeEdit.Key.REBOOTED, resourceId);
       case NodeEdit.UnmarkPersistentCordon _,
           NodeEdit.PlacePersistentCordon _,
+          NodeEdit.PreventScaleDown _,
+          NodeEdit.AllowScaleDown _,
           NodeEdit.RemoveTaints _ -> {}
       case NodeEdit.Remove(var keys) -> keys.forEach(key -> after.put(key, NodeRecord.ABSENT));
     }

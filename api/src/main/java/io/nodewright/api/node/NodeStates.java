@@ -59,6 +59,9 @@ public final class NodeStates {
     if (each.sequence() != 0) {
       json.writeNumberProperty(MemberReader.SEQUENCE, each.sequence());
     }
+    if (!each.configDigest().isEmpty()) {
+      json.writeStringProperty(MemberReader.CONFIG_DIGEST, each.configDigest());
+    }
     each.unknownMembers()
         .forEach(
             (name, raw) -> {

@@ -10,6 +10,7 @@ import io.nodewright.api.value.Absent;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.snapshot.NodeMarks;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeView.NodeConditions;
@@ -60,7 +61,18 @@ public final class NodeViews {
         Keys.TRUE.equals(Absent.map(meta.getLabels()).get(Keys.IGNORE)),
         bootId(status),
         records(meta),
-        status == null ? new TreeMap<>() : conditions(status));
+        status == null ? new TreeMap<>() : conditions(status),
+        marks(meta));
+  }
+
+  private static NodeMarks marks(ObjectMeta meta) {
+    Map<String, String> annotations = Absent.map(meta.getAnnotations());
+    NodeMarks marks =
+        new NodeMarks(
+            CordonClaims.of(meta),
+            annotations.containsKey(Keys.OWN_TAINT),
+            ScaleDownGuards.read(annotations));
+    return marks.equals(NodeMarks.NONE) ? NodeMarks.NONE : marks;
   }
 
   private SortedMap<String, String> labels(String node, Map<String, String> stored) {

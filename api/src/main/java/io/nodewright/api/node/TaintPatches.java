@@ -16,6 +16,9 @@ public final class TaintPatches {
   private static final String TAINTS = JsonPatch.pointer("spec", "taints");
   private static final String ANNOTATIONS = JsonPatch.pointer("metadata", "annotations");
 
+  private static final String OWN_TAINT =
+      JsonPatch.pointer("metadata", "annotations", Keys.OWN_TAINT);
+
   private TaintPatches() {}
 
   /// Puts the taint and its mark on a node that has annotations.
@@ -48,6 +51,7 @@ public final class TaintPatches {
       all.add(new PatchOperation.AddMap(ANNOTATIONS));
     }
     all.add(new PatchOperation.Add(mark, Keys.TRUE));
+    all.add(new PatchOperation.Add(OWN_TAINT, Keys.TRUE));
     return new JsonPatch(all);
   }
 
@@ -55,6 +59,9 @@ public final class TaintPatches {
   /// moves before its turn.
   static void remove(
       List<Taint> gone, NodeView seen, List<PatchOperation> tests, List<PatchOperation> changes) {
+    if (seen.marks().ownTaint()) {
+      changes.add(new PatchOperation.Remove(OWN_TAINT));
+    }
     for (int i = seen.taints().size() - 1; i >= 0; i--) {
       Taint taint = seen.taints().get(i);
       if (!gone.contains(taint)) {

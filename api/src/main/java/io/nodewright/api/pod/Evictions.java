@@ -36,6 +36,13 @@ public final class Evictions {
         .build();
   }
 
+  /// The body of an eviction that only asks the pod's budget and changes nothing.
+  public static Eviction dryRun(PodRef pod) {
+    Eviction eviction = eviction(pod, Duration.ofSeconds(-1));
+    eviction.getDeleteOptions().setDryRun(List.of("All"));
+    return eviction;
+  }
+
   /// The body of a deletion.
   ///
   /// @param grace of the pod, rounded up to whole seconds; negative for the pod's own

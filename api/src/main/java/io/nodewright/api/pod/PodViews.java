@@ -49,7 +49,9 @@ public final class PodViews {
                 && labels.containsKey(Keys.PACKAGE),
             controller(meta),
             meta.getDeletionTimestamp() != null,
-            Absent.list(spec.getVolumes()).stream().anyMatch(each -> each.getEmptyDir() != null)));
+            Absent.list(spec.getVolumes()).stream().anyMatch(each -> each.getEmptyDir() != null),
+            owner(meta).map(OwnerReference::getUid).orElse(""),
+            false));
   }
 
   private static boolean finished(PodStatus status) {
@@ -63,10 +65,14 @@ public final class PodViews {
             .anyMatch(each -> "Node".equals(each.getKind()));
   }
 
-  private static PodView.Controller controller(ObjectMeta meta) {
+  private static Optional<OwnerReference> owner(ObjectMeta meta) {
     return Absent.list(meta.getOwnerReferences()).stream()
         .filter(each -> Absent.flag(each.getController(), false))
-        .findFirst()
+        .findFirst();
+  }
+
+  private static PodView.Controller controller(ObjectMeta meta) {
+    return owner(meta)
         .map(OwnerReference::getKind)
         .map(
             kind ->

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Patches of NodeWrights, each of exactly the version that was decided on. Metadata is merged, so
 /// that the spec stays as its author wrote it (01 §0).
@@ -45,6 +46,13 @@ public final class NodeWrightPatches {
   /// go could not be told from absent ones.
   public static String status(NodeWrightView seen, PublishedStatus status) {
     return Patches.replacing(seen.uid(), seen.resourceVersion(), "/status", Statuses.write(status));
+  }
+
+  /// A merge patch that records the stopped compartments.
+  public static String recordStops(Action.RecordStops action) {
+    Map<String, @Nullable String> annotations = new LinkedHashMap<>();
+    annotations.put(Keys.STOPPED_COMPARTMENTS, StoppedCompartments.write(action.stopped()));
+    return metadata(action.seen(), Map.of("annotations", annotations));
   }
 
   private static String metadata(NodeWrightView seen, Map<String, ?> changed) {

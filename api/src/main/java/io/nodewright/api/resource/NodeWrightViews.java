@@ -74,7 +74,10 @@ public final class NodeWrightViews {
         Absent.text(annotations.get(Keys.OPERATOR_VERSION)),
         spec,
         specProblems,
-        Statuses.read(stored.getStatus()));
+        Statuses.read(stored.getStatus()),
+        StoppedCompartments.read(annotations.get(Keys.STOPPED_COMPARTMENTS)),
+        meta.getDeletionTimestamp() != null
+            && Absent.list(meta.getFinalizers()).contains("foregroundDeletion"));
   }
 
   private static io.nodewright.engine.snapshot.NodeWrightSpec read(

@@ -23,12 +23,19 @@ public final class Statuses {
 
   private static final JsonMapper JSON = new JsonMapper();
 
+  /// What the CRD's defaults make of an absent status.
+  private static final NodeWrightStatus DEFAULTED =
+      new NodeWrightStatus(
+          null, 0L, null, null, 0, "0/0", "", null, null, null, null, null, null, null);
+
   private Statuses() {}
 
   /// Reads a stored status; an absent one is [PublishedStatus#NONE]. What an entry holds that we do
   /// not know is left out; memory that can be read is never dropped.
   public static PublishedStatus read(@Nullable NodeWrightStatus stored) {
-    return stored == null ? PublishedStatus.NONE : new StatusReader(stored).read();
+    return stored == null || stored.equals(DEFAULTED)
+        ? PublishedStatus.NONE
+        : new StatusReader(stored).read();
   }
 
   /// The status as it is stored: nothing that is empty, zero values only where the schema asks for

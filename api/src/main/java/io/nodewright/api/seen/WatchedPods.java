@@ -1,5 +1,6 @@
 package io.nodewright.api.seen;
 
+import io.nodewright.engine.drain.BlockReason;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.Refused;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -29,6 +31,8 @@ public final class WatchedPods implements AutoCloseable {
   /// How long a watch may take to show what an answer told.
   private static final Duration WATCH_LAG = Duration.ofSeconds(15);
 
+  private static final int MAX_ERROR_LENGTH = 300;
+
   private final PodWatches watches;
   private final Alarm alarm;
   private final InstantSource clock;
@@ -37,6 +41,8 @@ public final class WatchedPods implements AutoCloseable {
   private final SortedMap<String, GuardWatch> guards = new TreeMap<>();
   private final Map<String, Instant> askedToGo = new HashMap<>();
   private final SortedMap<PodRef, Refused> refused = new TreeMap<>();
+  private final Set<String> disruptionAllowed = new HashSet<>();
+  private final Map<String, RecreatedPods> recreated = new HashMap<>();
 
   private record GuardWatch(LabelSelector selector, PodWatch watch) {}
 
@@ -60,6 +66,7 @@ public final class WatchedPods implements AutoCloseable {
     }
     SortedSet<String> all = new TreeSet<>();
     wanted.values().forEach(all::addAll);
+    recreated.keySet().retainAll(all);
     byNode
         .entrySet()
         .removeIf(
@@ -110,11 +117,31 @@ public final class WatchedPods implements AutoCloseable {
   public synchronized void goes(PodRef pod) {
     askedToGo.put(pod.uid(), clock.instant());
     refused.remove(pod);
+    recreated.values().forEach(node -> node.evicted(pod, clock.instant()));
   }
 
   /// A budget refused.
   public synchronized void stays(Refused answer) {
     refused.put(answer.pod(), answer);
+    disruptionAllowed.remove(answer.pod().uid());
+  }
+
+  /// An eviction or deletion failed for another reason than a budget's refusal.
+  public synchronized void failed(PodRef pod, String nodeWright, String error) {
+    Refused last = refused.get(pod);
+    int attempts =
+        last != null && last.reason() == BlockReason.EVICTION_FAILED ? last.attempts() + 1 : 1;
+    // The text is stored on the node for each pod, and a webhook's message can be any length.
+    String message = error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH));
+    stays(
+        new Refused(
+            pod, nodeWright, message, clock.instant(), BlockReason.EVICTION_FAILED, attempts));
+  }
+
+  /// A dry-run eviction succeeded.
+  public synchronized void allowed(PodRef pod) {
+    refused.remove(pod);
+    disruptionAllowed.add(pod.uid());
   }
 
   /// Compares a node's pods, listed anew, with those that a decision saw. Where it missed one, the
@@ -153,6 +180,7 @@ public final class WatchedPods implements AutoCloseable {
           }
         });
     askedToGo.keySet().retainAll(there);
+    disruptionAllowed.retainAll(there);
     refused.keySet().removeIf(pod -> !there.contains(pod.uid()));
     return new PodsSeen(onNodes, guarded, refusedOn(onNodes));
   }
@@ -161,7 +189,10 @@ public final class WatchedPods implements AutoCloseable {
     there.add(pod.ref().uid());
     Instant asked = askedToGo.get(pod.ref().uid());
     boolean goes = asked != null && asked.plus(WATCH_LAG).isAfter(clock.instant());
-    return goes && !pod.terminating() ? pod.asTerminating() : pod;
+    if (goes && !pod.terminating()) {
+      return pod.asTerminating();
+    }
+    return disruptionAllowed.contains(pod.ref().uid()) ? pod.withDisruptionAllowed() : pod;
   }
 
   private static SortedMap<String, List<PodView>> byNode(List<PodView> pods) {
@@ -172,18 +203,31 @@ public final class WatchedPods implements AutoCloseable {
 
   private SortedMap<String, List<Refused>> refusedOn(SortedMap<String, List<PodView>> onNodes) {
     SortedMap<String, List<Refused>> byNode = new TreeMap<>();
-    if (!refused.isEmpty()) {
-      onNodes.forEach(
-          (node, pods) ->
-              pods.forEach(
-                  pod -> {
-                    Refused answer = refused.get(pod.ref());
-                    if (answer != null) {
-                      byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(answer);
-                    }
-                  }));
-    }
+    onNodes.forEach(
+        (node, pods) -> {
+          List<Refused> answers = refusedOn(node, pods);
+          if (!answers.isEmpty()) {
+            byNode.put(node, answers);
+          }
+        });
     return byNode;
+  }
+
+  private List<Refused> refusedOn(String node, List<PodView> pods) {
+    RecreatedPods replacements = recreated.computeIfAbsent(node, _ -> new RecreatedPods());
+    replacements.observe(pods);
+    List<String> draining =
+        wanted.entrySet().stream()
+            .filter(each -> each.getValue().contains(node))
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
+    List<Refused> answers = new ArrayList<>();
+    for (PodView pod : pods) {
+      Optional.ofNullable(refused.get(pod.ref())).ifPresent(answers::add);
+      draining.forEach(nodeWright -> replacements.refusal(pod, nodeWright).ifPresent(answers::add));
+    }
+    return answers;
   }
 
   @Override

@@ -13,4 +13,5 @@ public record InterruptionBudget(
         @Min(0)
         @Max(100)
         @Nullable Integer percent,
-    @JsonPropertyDescription("Number of nodes; 0 behaves as 1.") @Min(0) @Nullable Integer count) {}
+    @JsonPropertyDescription("Number of nodes; 0 admits no node.") @Min(0)
+        @Nullable Integer count) {}

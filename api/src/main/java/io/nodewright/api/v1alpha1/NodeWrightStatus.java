@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 @Stored
 public record NodeWrightStatus(
     @JsonPropertyDescription("Overall status of the rollout.") @Nullable String status,
-    @JsonPropertyDescription("Generation that was last seen complete.") @Min(0)
+    @JsonPropertyDescription("Last generation that completed. Omitted once a later one stalls.")
+        @Min(0)
         @Nullable Long observedGeneration,
     @JsonPropertyDescription("Status of each node.") @Nullable Map<String, String> nodeStatus,
     @JsonPropertyDescription("Package state, keyed by node and then by package|version.")

@@ -24,6 +24,7 @@ final class WarningRows {
     warnings.texts();
     warnings.ofTheSpec();
     warnings.interrupts();
+    warnings.budgets();
   }
 
   private void uninstalls() {
@@ -78,6 +79,24 @@ final class WarningRows {
       told("W7", alone, null, "", alone, field + " has no effect unless runtimeRequired is true");
       told("W7", alone + " with runtimeRequired", null, "", alone + ", runtimeRequired: true", "");
     }
+  }
+
+  private void budgets() {
+    told(
+        "W10",
+        "percent 0",
+        null,
+        "",
+        "interruptionBudget: {percent: 0}",
+        "interruptionBudget.percent: 0 still allows one node");
+    told(
+        "W10",
+        "count 0",
+        null,
+        "",
+        "interruptionBudget: {count: 0}",
+        "interruptionBudget.count: 0 admits no node");
+    told("W10", "count 1", null, "", "interruptionBudget: {count: 1}", "");
   }
 
   private void interrupts() {

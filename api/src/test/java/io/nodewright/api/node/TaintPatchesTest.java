@@ -71,7 +71,8 @@ class TaintPatchesTest {
         [{"op":"test","path":"/metadata/uid","value":"u-1"},\
         {"op":"test","path":"/metadata/annotations/nodewright.nvidia.com~1autoTaint_nodewright.nvidia.com","value":null},\
         {"op":"add","path":"/spec/taints/-","value":{"key":"nodewright.nvidia.com","value":"runtime-required","effect":"NoSchedule"}},\
-        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1autoTaint_nodewright.nvidia.com","value":"true"}]""",
+        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1autoTaint_nodewright.nvidia.com","value":"true"},\
+        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1runtimeRequiredTaint","value":"true"}]""",
         TaintPatches.of(
                 tainting(
                     """
@@ -92,7 +93,8 @@ class TaintPatchesTest {
         {"op":"test","path":"/metadata/annotations/nodewright.nvidia.com~1autoTaint_nodewright.nvidia.com","value":null},\
         {"op":"test","path":"/spec/taints","value":null},\
         {"op":"add","path":"/spec/taints","value":[{"key":"nodewright.nvidia.com","value":"runtime-required","effect":"NoSchedule"}]},\
-        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1autoTaint_nodewright.nvidia.com","value":"true"}]""",
+        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1autoTaint_nodewright.nvidia.com","value":"true"},\
+        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1runtimeRequiredTaint","value":"true"}]""",
         TaintPatches.of(tainting("metadata: {name: n, uid: u-1, annotations: {csi: x}}")).json());
   }
 
@@ -106,7 +108,8 @@ class TaintPatchesTest {
         {"op":"test","path":"/spec/taints","value":null},\
         {"op":"add","path":"/spec/taints","value":[{"key":"nodewright.nvidia.com","value":"runtime-required","effect":"NoSchedule"}]},\
         {"op":"add","path":"/metadata/annotations","value":{}},\
-        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1autoTaint_nodewright.nvidia.com","value":"true"}]""",
+        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1autoTaint_nodewright.nvidia.com","value":"true"},\
+        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1runtimeRequiredTaint","value":"true"}]""",
         TaintPatches.ofUnannotated(tainting("metadata: {name: n, uid: u-1}")).orElseThrow().json());
   }
 
@@ -126,7 +129,8 @@ class TaintPatchesTest {
         [{"op":"test","path":"/metadata/uid","value":"u-1"},\
         {"op":"test","path":"/spec/taints","value":null},\
         {"op":"add","path":"/spec/taints","value":[{"key":"nodewright.nvidia.com","value":"runtime-required","effect":"NoSchedule"}]},\
-        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1autoTaint_nodewright.nvidia.com","value":"true"}]""",
+        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1autoTaint_nodewright.nvidia.com","value":"true"},\
+        {"op":"add","path":"/metadata/annotations/nodewright.nvidia.com~1runtimeRequiredTaint","value":"true"}]""",
         TaintPatches.of(again).json());
     assertTrue(TaintPatches.ofUnannotated(again).isEmpty());
   }

@@ -7,17 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.nodewright.api.pod.PodViews;
+import io.nodewright.engine.drain.BlockReason;
 import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.drain.Refused;
 import io.nodewright.engine.rollout.LabelSelector;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// What becomes of a list of pods that came back short.
+/// What is remembered about the pods of a draining node.
 class WatchedPodsTest {
 
   private final List<FakeWatch> opened = new ArrayList<>();
@@ -68,6 +71,42 @@ class WatchedPodsTest {
     assertEquals(1, opened.size());
   }
 
+  @Test
+  void failedEvictionsBackOffUpToFiveMinutes() {
+    List<Long> pauses = new ArrayList<>();
+    for (int i = 0; i < 10; i++) {
+      pods.failed(pod("a").ref(), "nw", "two budgets");
+      pauses.add(refusedAmong("a").getFirst().retryAt().getEpochSecond());
+    }
+    assertEquals(List.of(2L, 4L, 8L, 16L, 32L, 64L, 128L, 256L, 300L, 300L), pauses);
+  }
+
+  @Test
+  void theThirdReplacementIsLeftAloneUntilTheNextDrain() {
+    for (String name : List.of("a", "b", "c")) {
+      assertEquals(List.of(), refusedAmong(name));
+      pods.goes(pod(name).ref());
+    }
+    assertEquals(BlockReason.POD_RECREATED, refusedAmong("d").getFirst().reason());
+    pods.want("nw", new TreeSet<>());
+    assertEquals(List.of(), refusedAmong("d"));
+  }
+
+  @Test
+  void replicasThatAreEvictedInTurnAreNotReplacements() {
+    String[] replicas = {"a", "b", "c", "d", "e"};
+    for (String name : replicas) {
+      assertEquals(List.of(), refusedAmong(replicas));
+      pods.goes(pod(name).ref());
+    }
+  }
+
+  private List<Refused> refusedAmong(String... names) {
+    pods.want("nw", new TreeSet<>(Set.of("n1")));
+    opened.getLast().pods = Stream.of(names).map(WatchedPodsTest::pod).toList();
+    return pods.seen().refused().getOrDefault("n1", List.of());
+  }
+
   private static PodView pod(String uid) {
     Pod pod =
         new PodBuilder()
@@ -75,6 +114,11 @@ class WatchedPodsTest {
             .withName(uid)
             .withNamespace("work")
             .withUid(uid)
+            .addNewOwnerReference()
+            .withKind("ReplicaSet")
+            .withUid("web")
+            .withController(true)
+            .endOwnerReference()
             .endMetadata()
             .withNewSpec()
             .withNodeName("n1")
@@ -86,6 +130,7 @@ class WatchedPodsTest {
   private static final class FakeWatch implements PodWatch {
     private boolean known = true;
     private boolean closed;
+    private List<PodView> pods = List.of();
 
     @Override
     public boolean known() {
@@ -94,7 +139,7 @@ class WatchedPodsTest {
 
     @Override
     public List<PodView> pods() {
-      return List.of();
+      return pods;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
@@ -120,6 +121,16 @@ final class WaitCommand implements Callable<Integer> {
 
   private boolean holds(NodeWrightView nodeWright, Status status) {
     PublishedStatus published = nodeWright.status();
+    for (Condition condition : published.conditions()) {
+      boolean stale =
+          condition.type().equals("Ready")
+              && condition.observedGeneration() < nodeWright.generation();
+      // Nodes stay complete with the old config until the new one is delivered.
+      boolean pending = status == Status.COMPLETE && condition.type().equals("ConfigPending");
+      if (stale || pending) {
+        return false;
+      }
+    }
     if (!nodes.isEmpty()) {
       return nodes.stream().allMatch(node -> published.nodeStatus().get(node) == status);
     }

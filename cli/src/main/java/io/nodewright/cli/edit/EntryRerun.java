@@ -69,6 +69,7 @@ public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) imple
         0,
         spec.interrupt() instanceof Interrupt.Of && stage != Stage.POST_INTERRUPT,
         old.sequence(),
-        old.unknownMembers());
+        old.unknownMembers(),
+        old.configDigest());
   }
 }

@@ -1,6 +1,7 @@
 package io.nodewright.cli.edit;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.cli.cluster.NodeWrights.Look;
 import io.nodewright.cli.cluster.SeenNode;
 import io.nodewright.cli.console.Documents;
@@ -53,6 +54,10 @@ public final class Reset implements NodeChange {
     String done = "node \"" + node.name() + "\": reset";
     if (releases(node)) {
       nulls.putNull(Keys.cordon(nodeWright));
+      if (!sharedCordon(node) && node.annotations().containsKey(Keys.SCALE_DOWN_GUARDS)) {
+        ScaleDownGuards.read(node.annotations()).added().forEach(nulls::putNull);
+        nulls.putNull(Keys.SCALE_DOWN_GUARDS);
+      }
       if (node.unschedulable() && !otherwiseHeld(node)) {
         notes.add(
             "node \"%s\" stays cordoned; run kubectl uncordon once nothing else holds it"
@@ -75,8 +80,11 @@ public final class Reset implements NodeChange {
   }
 
   private boolean otherwiseHeld(SeenNode node) {
-    return node.persistentCordon()
-        || node.annotations().keySet().stream()
-            .anyMatch(key -> key.startsWith(CORDON) && !key.equals(Keys.cordon(nodeWright)));
+    return node.persistentCordon() || sharedCordon(node);
+  }
+
+  private boolean sharedCordon(SeenNode node) {
+    return node.annotations().keySet().stream()
+        .anyMatch(key -> key.startsWith(CORDON) && !key.equals(Keys.cordon(nodeWright)));
   }
 }

@@ -19,10 +19,11 @@ public final class DeeperLook {
     String ofPackage =
         packageName.isEmpty() ? resource : PLUGIN + "package status " + packageName + flag;
     return switch (verdict.reason()) {
-      case COMPLETE, STARTING, DISABLED, IGNORED, TAINTED -> "";
+      case COMPLETE, STARTING, DISABLED, IGNORED, TAINTED, UNSUPPORTED_OS -> "";
       case RUNNING, RETRYING, TIMED_OUT ->
           packageName.isEmpty() ? resource : PLUGIN + "package logs " + packageName + flag + onNode;
-      case WAITS_FOR_BATCH, WAITS_FOR_OTHERS -> PLUGIN + "node list" + flag + " -o wide";
+      case WAITS_FOR_BATCH, BUDGET_EXHAUSTED, WAITS_FOR_OTHERS ->
+          PLUGIN + "node list" + flag + " -o wide";
       case WAITS_FOR_ORDER, PAUSED -> "kubectl get nodewrights";
       case WAITS_FOR_DEPENDENCY, WAITS_FOR_SERIAL_TURN, WAITS_FOR_INTERRUPT ->
           node.isEmpty() ? resource : PLUGIN + "node status " + node + flag + " -o wide";

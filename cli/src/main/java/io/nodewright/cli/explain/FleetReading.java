@@ -17,7 +17,6 @@ import io.nodewright.api.seen.ViewChange;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.cli.cluster.ApiServer;
 import io.nodewright.cli.cluster.NodeWrights;
-import io.nodewright.engine.drain.BlockReason;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.Refused;
@@ -110,10 +109,12 @@ final class FleetReading {
             (nodeWright, record) -> {
               for (DrainBlocker blocker : record.drainBlocked()) {
                 for (PodView pod : pods) {
-                  if (blocker.reason() == BlockReason.POD_DISRUPTION_BUDGET
+                  if (blocker.reason().fromEviction()
                       && pod.ref().namespace().equals(blocker.namespace())
                       && pod.ref().name().equals(blocker.name())) {
-                    refused.add(new Refused(pod.ref(), nodeWright, blocker.detail(), now));
+                    refused.add(
+                        new Refused(
+                            pod.ref(), nodeWright, blocker.detail(), now, blocker.reason(), 1));
                   }
                 }
               }

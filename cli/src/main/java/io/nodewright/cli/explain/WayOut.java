@@ -68,6 +68,8 @@ final class WayOut {
           NAME_TAKEN,
           REFUSED,
           SPEC_UNUSABLE,
+          BUDGET_EXHAUSTED,
+          UNSUPPORTED_OS,
           MIGRATION_HELD,
           BEING_DELETED ->
           release;

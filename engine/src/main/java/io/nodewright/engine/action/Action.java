@@ -3,6 +3,7 @@ package io.nodewright.engine.action;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.MetadataView;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -164,6 +166,10 @@ public sealed interface Action {
   record DeletePod(PodRef pod, NodeView node, NodeWrightView nodeWright, Duration grace)
       implements Action {}
 
+  /// Asks with a dry-run eviction whether a pod may be disrupted. A refusal or an error is
+  /// remembered and ends the list.
+  record CheckEviction(PodRef pod, NodeView node, NodeWrightView nodeWright) implements Action {}
+
   /// Deletes a Job, foreground. Precondition: its UID.
   ///
   /// @param seen the Job as it was decided on
@@ -234,6 +240,17 @@ public sealed interface Action {
   /// Stamps the operator's version on a NodeWright (01 §8.1). Precondition: its UID and resource
   /// version.
   record StampVersion(NodeWrightView seen, String version) implements Action {}
+
+  /// Records the stopped compartments in an annotation. Precondition: the NodeWright's UID and
+  /// resource version.
+  ///
+  /// @param stopped consecutive failed batches by compartment; empty removes the annotation
+  record RecordStops(NodeWrightView seen, SortedMap<String, Integer> stopped) implements Action {
+    /// Copies the map.
+    public RecordStops {
+      stopped = ByName.copyOf(stopped);
+    }
+  }
 
   /// Publishes a NodeWright's status. Precondition: its UID and resource version; skipped when what
   /// is stored is the same.

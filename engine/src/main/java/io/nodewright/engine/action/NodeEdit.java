@@ -44,6 +44,12 @@ public sealed interface NodeEdit {
   /// @param uncordon whether the node becomes schedulable
   record ReleaseCordon(boolean uncordon) implements NodeEdit {}
 
+  /// Adds the autoscalers' do-not-remove annotations that are missing, and records which.
+  record PreventScaleDown() implements NodeEdit {}
+
+  /// Removes what [PreventScaleDown] added. Conditional in the same way as [ReleaseCordon].
+  record AllowScaleDown() implements NodeEdit {}
+
   /// Takes `runtimeRequiredCordon` off a node that somebody has made schedulable (04 §15).
   record UnmarkPersistentCordon() implements NodeEdit {}
 

@@ -6,7 +6,11 @@ import java.util.Optional;
 public enum BlockReason {
   POD_DISRUPTION_BUDGET("PodDisruptionBudget"),
   UNMANAGED_POD("UnmanagedPod"),
-  EMPTY_DIR_DATA("EmptyDirData");
+  EMPTY_DIR_DATA("EmptyDirData"),
+  /// The request failed for another reason than a budget's refusal.
+  EVICTION_FAILED("EvictionFailed"),
+  /// Its controller puts each replacement on the cordoned node again.
+  POD_RECREATED("PodRecreated");
 
   private final String word;
 
@@ -27,5 +31,10 @@ public enum BlockReason {
       }
     }
     return Optional.empty();
+  }
+
+  /// Whether it is learned by trying to evict the pod, rather than from the pod's spec.
+  public boolean fromEviction() {
+    return this != UNMANAGED_POD && this != EMPTY_DIR_DATA;
   }
 }

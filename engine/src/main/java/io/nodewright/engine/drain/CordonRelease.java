@@ -1,7 +1,7 @@
 package io.nodewright.engine.drain;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// What becomes of a node's cordon when a NodeWright needs it no more (04 §14).
 public sealed interface CordonRelease {
@@ -27,11 +27,12 @@ public sealed interface CordonRelease {
     if (!node.own()) {
       return new Nothing();
     }
-    List<String> heldBy =
-        Stream.concat(
-                node.others().stream().map(name -> "cordon_" + name),
-                node.persistent() ? Stream.of("runtimeRequiredCordon") : Stream.empty())
-            .toList();
+    List<String> heldBy = new ArrayList<>();
+    node.others().forEach(name -> heldBy.add("cordon_" + name));
+    if (node.persistent()) {
+      heldBy.add("runtimeRequiredCordon");
+    }
+    node.claims().forEach(manager -> heldBy.add("field manager " + manager));
     return heldBy.isEmpty() ? new Uncordon() : new Leave(heldBy);
   }
 }

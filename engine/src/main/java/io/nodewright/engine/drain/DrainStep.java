@@ -40,6 +40,15 @@ public sealed interface DrainStep {
     }
   }
 
+  /// The budgets of pods that tolerate the cordon are asked again whether the node may reboot.
+  record Checks(Instant since, List<PodRef> pods, List<DrainBlocker> by) implements DrainStep {
+    /// Copies the lists.
+    public Checks {
+      pods = List.copyOf(pods);
+      by = List.copyOf(by);
+    }
+  }
+
   /// Nothing is to be called; pods on their way out are waited for.
   record Awaits(Instant since, List<PodRef> awaited) implements DrainStep {
     /// Copies the pods.
@@ -83,6 +92,7 @@ public sealed interface DrainStep {
     return switch (this) {
       case Drained _, Awaits _ -> List.of();
       case Call call -> call.by();
+      case Checks checks -> checks.by();
       case Held held -> held.by();
       case Pauses pauses -> pauses.by();
       case TimedOut over -> over.by();
@@ -94,6 +104,7 @@ public sealed interface DrainStep {
     return switch (this) {
       case Drained _ -> Optional.empty();
       case Call call -> Optional.of(call.since());
+      case Checks checks -> Optional.of(checks.since());
       case Awaits awaits -> Optional.of(awaits.since());
       case Held held -> Optional.of(held.since());
       case Pauses pauses -> Optional.of(pauses.since());
@@ -117,6 +128,29 @@ public sealed interface DrainStep {
       pods = List.copyOf(pods);
       recorded = List.copyOf(recorded);
       refused = List.copyOf(refused);
+    }
+
+    /// Why the pod's last eviction was unsuccessful. An answer takes precedence over the record.
+    Optional<DrainBlocker> blocker(PodRef pod, String nodeWright) {
+      return refused.stream()
+          .filter(answer -> answer.nodeWright().equals(nodeWright) && answer.pod().equals(pod))
+          .max(Comparator.comparing(Refused::at))
+          .map(
+              answer ->
+                  new DrainBlocker(pod.namespace(), pod.name(), answer.reason(), answer.message()))
+          .or(
+              () ->
+                  recorded.stream()
+                      .filter(blocker -> blocker.reason().fromEviction() && blocker.isOf(pod))
+                      .findFirst());
+    }
+
+    /// The end of the node's back-off; empty if evictions may be tried now.
+    Optional<Instant> pausesUntil(Instant now) {
+      return refused.stream()
+          .map(Refused::retryAt)
+          .max(Comparator.naturalOrder())
+          .filter(until -> until.isAfter(now));
     }
   }
 
@@ -142,19 +176,12 @@ public sealed interface DrainStep {
     if (!pods.blocks().isEmpty()) {
       return new Held(since, all); // step 5
     }
-    Optional<Instant> until = pausesUntil(facts, now);
+    Optional<Instant> until = facts.pausesUntil(now);
     if (!standing.isEmpty() && until.isPresent()) {
       return new Pauses(since, standing, until.get()); // step 6
     }
     return pods.evict().isEmpty() && pods.delete().isEmpty()
         ? new Awaits(since, pods.awaited())
         : new Call(since, pods.evict(), pods.delete(), pods.awaited(), standing); // step 7
-  }
-
-  private static Optional<Instant> pausesUntil(Facts facts, Instant now) {
-    return facts.refused().stream()
-        .map(refused -> refused.at().plus(PAUSE))
-        .max(Comparator.naturalOrder())
-        .filter(until -> until.isAfter(now));
   }
 }

@@ -20,6 +20,8 @@ import java.util.TreeMap;
 /// @param controller what manages it
 /// @param terminating whether it has a deletion timestamp
 /// @param emptyDir whether it has an `emptyDir` volume
+/// @param controllerUid UID of its controller; empty if it has none
+/// @param disruptionAllowed whether its latest dry-run eviction succeeded
 public record PodView(
     PodRef ref,
     String node,
@@ -30,7 +32,36 @@ public record PodView(
     boolean ofPackage,
     Controller controller,
     boolean terminating,
-    boolean emptyDir) {
+    boolean emptyDir,
+    String controllerUid,
+    boolean disruptionAllowed) {
+
+  /// A pod whose controller is not identified.
+  public PodView(
+      PodRef ref,
+      String node,
+      SortedMap<String, String> labels,
+      boolean finished,
+      boolean mirror,
+      boolean staysOnCordoned,
+      boolean ofPackage,
+      Controller controller,
+      boolean terminating,
+      boolean emptyDir) {
+    this(
+        ref,
+        node,
+        labels,
+        finished,
+        mirror,
+        staysOnCordoned,
+        ofPackage,
+        controller,
+        terminating,
+        emptyDir,
+        "",
+        false);
+  }
 
   private static final Taint CORDON =
       new Taint("node.kubernetes.io/unschedulable", "", "NoSchedule");
@@ -69,6 +100,35 @@ public record PodView(
         ofPackage,
         controller,
         true,
-        emptyDir);
+        emptyDir,
+        controllerUid,
+        disruptionAllowed);
+  }
+
+  /// The same pod after a successful dry-run eviction.
+  public PodView withDisruptionAllowed() {
+    return new PodView(
+        ref,
+        node,
+        labels,
+        finished,
+        mirror,
+        staysOnCordoned,
+        ofPackage,
+        controller,
+        terminating,
+        emptyDir,
+        controllerUid,
+        true);
+  }
+
+  /// Whether it is a workload that a drain leaves running only because it tolerates the cordon.
+  public boolean tolerantWorkload() {
+    return staysOnCordoned
+        && !finished
+        && !mirror
+        && !ofPackage
+        && !terminating
+        && controller != Controller.DAEMON_SET;
   }
 }

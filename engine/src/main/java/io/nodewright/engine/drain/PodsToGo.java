@@ -1,10 +1,10 @@
 package io.nodewright.engine.drain;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The pods of a node that have to leave, by what is done about them; each list sorted.
 ///
@@ -64,23 +64,14 @@ record PodsToGo(
     return List.copyOf(all);
   }
 
-  /// Budget refusals that still block: of a pod that is there, is not on its way out and would be
-  /// evicted. What was answered last wins over what is recorded.
+  /// Unsuccessful evictions and deletions that still block. Budgets do not apply to deletions.
   List<DrainBlocker> standing(DrainStep.Facts facts, String nodeWright) {
-    SortedSet<DrainBlocker> standing = new TreeSet<>();
-    for (PodRef pod : evict) {
-      facts.refused().stream()
-          .filter(refused -> refused.nodeWright().equals(nodeWright) && refused.pod().equals(pod))
-          .max(Comparator.comparing(Refused::at))
-          .map(refused -> DrainBlocker.budget(pod, refused.message()))
-          .or(
-              () ->
-                  facts.recorded().stream()
-                      .filter(blocker -> blocker.reason() == BlockReason.POD_DISRUPTION_BUDGET)
-                      .filter(blocker -> blocker.isOf(pod))
-                      .findFirst())
-          .ifPresent(standing::add);
-    }
-    return List.copyOf(standing);
+    return Stream.concat(
+            evict.stream().flatMap(pod -> facts.blocker(pod, nodeWright).stream()),
+            delete.stream()
+                .flatMap(pod -> facts.blocker(pod, nodeWright).stream())
+                .filter(blocker -> blocker.reason() != BlockReason.POD_DISRUPTION_BUDGET))
+        .sorted()
+        .toList();
   }
 }

@@ -1,12 +1,34 @@
 package io.nodewright.engine.drain;
 
+import java.time.Duration;
 import java.time.Instant;
 
-/// An eviction that a PodDisruptionBudget refused (04 §6.4). Kept in memory alone: after a restart
-/// it is tried again at once.
+/// An eviction that did not rid the node of a pod. Kept in memory alone: after a restart it is
+/// tried again at once.
 ///
 /// @param pod which pod
 /// @param nodeWright on whose behalf
 /// @param message the API server's text
 /// @param at when
-public record Refused(PodRef pod, String nodeWright, String message, Instant at) {}
+/// @param reason what went wrong
+/// @param attempts consecutive attempts with this result, from 1
+public record Refused(
+    PodRef pod, String nodeWright, String message, Instant at, BlockReason reason, int attempts) {
+  private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+  private static final Duration RECREATED_PAUSE = Duration.ofMinutes(30);
+
+  /// A refusal by a PodDisruptionBudget.
+  public Refused(PodRef pod, String nodeWright, String message, Instant at) {
+    this(pod, nodeWright, message, at, BlockReason.POD_DISRUPTION_BUDGET, 1);
+  }
+
+  /// When to try again. A budget may have room at any moment; errors back off from two seconds.
+  public Instant retryAt() {
+    return switch (reason) {
+      case POD_DISRUPTION_BUDGET, UNMANAGED_POD, EMPTY_DIR_DATA -> at.plus(DrainStep.PAUSE);
+      case EVICTION_FAILED ->
+          at.plusSeconds(Math.min(1L << Math.min(attempts, 30), MAX_BACKOFF.toSeconds()));
+      case POD_RECREATED -> at.plus(RECREATED_PAUSE);
+    };
+  }
+}

@@ -80,7 +80,8 @@ public final class InterruptResult {
         restarts,
         false,
         entry.sequence(),
-        entry.unknownMembers());
+        entry.unknownMembers(),
+        entry.configDigest());
   }
 
   /// Its deadline and its spent restarts need no further evidence; any other end counts only when a

@@ -110,7 +110,11 @@ public final class PackageProgress {
 
   private static boolean anyRunsAgain(
       Map<PackageRef, PackageRecord> entries, Map<String, PackageSpec> packages) {
-    return entries.size() > packages.size() // else there are no other versions
+    int current = 0;
+    for (PackageSpec spec : packages.values()) {
+      current += entries.containsKey(spec.ref()) ? 1 : 0;
+    }
+    return entries.size() > current // else there are no other versions
         && packages.values().stream()
             .anyMatch(spec -> new RecordedVersions(spec, entries).runsAgain().isPresent());
   }

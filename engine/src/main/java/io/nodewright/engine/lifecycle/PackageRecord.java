@@ -17,6 +17,8 @@ import java.util.TreeMap;
 ///   later run has a higher one; 0 for the only one, and where an older operator wrote none
 /// @param unknownMembers members that something newer wrote, as JSON text by name; kept untouched
 ///   (LR5)
+/// @param configDigest identifies the configMap that the `config` stage last started with; empty if
+///   unknown
 public record PackageRecord(
     PackageRef ref,
     String image,
@@ -26,7 +28,32 @@ public record PackageRecord(
     int restarts,
     boolean interruptPending,
     int sequence,
-    SortedMap<String, String> unknownMembers) {
+    SortedMap<String, String> unknownMembers,
+    String configDigest) {
+
+  /// A record whose config is unknown.
+  public PackageRecord(
+      PackageRef ref,
+      String image,
+      String containerSha,
+      Stage stage,
+      StageState state,
+      int restarts,
+      boolean interruptPending,
+      int sequence,
+      SortedMap<String, String> unknownMembers) {
+    this(
+        ref,
+        image,
+        containerSha,
+        stage,
+        state,
+        restarts,
+        interruptPending,
+        sequence,
+        unknownMembers,
+        "");
+  }
 
   /// Copies the unknown members.
   public PackageRecord {
@@ -63,7 +90,8 @@ public record PackageRecord(
         0,
         pending,
         sequence,
-        unknownMembers);
+        unknownMembers,
+        configDigest);
   }
 
   /// This record with another state of the same stage.
@@ -77,18 +105,43 @@ public record PackageRecord(
         newRestarts,
         interruptPending,
         sequence,
-        unknownMembers);
+        unknownMembers,
+        configDigest);
+  }
+
+  /// This record with another config digest.
+  public PackageRecord withConfigDigest(String digest) {
+    return new PackageRecord(
+        ref,
+        image,
+        containerSha,
+        stage,
+        state,
+        restarts,
+        interruptPending,
+        sequence,
+        unknownMembers,
+        digest);
   }
 
   /// This record as the run of that place.
   public PackageRecord inSequence(int place) {
     return new PackageRecord(
-        ref, image, containerSha, stage, state, restarts, interruptPending, place, unknownMembers);
+        ref,
+        image,
+        containerSha,
+        stage,
+        state,
+        restarts,
+        interruptPending,
+        place,
+        unknownMembers,
+        configDigest);
   }
 
   /// Whether it has nothing that only the node keeps.
   public boolean publishable() {
-    return sequence == 0 && unknownMembers.isEmpty();
+    return sequence == 0 && configDigest.isEmpty() && unknownMembers.isEmpty();
   }
 
   /// This record as it is copied to a status: without what only the node keeps.

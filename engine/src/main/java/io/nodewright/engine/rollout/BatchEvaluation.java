@@ -90,7 +90,7 @@ record BatchEvaluation(BatchState state, List<BatchNews> news) {
     };
   }
 
-  private static Strategy.Thresholds thresholds(Strategy strategy) {
+  static Strategy.Thresholds thresholds(Strategy strategy) {
     return switch (strategy) {
       case Strategy.None _ -> Strategy.Thresholds.DEFAULTS;
       case Strategy.Fixed(int _, var limits) -> limits;

@@ -8,7 +8,7 @@ public sealed interface Budget {
 
   /// An absolute number.
   ///
-  /// @param nodes 0 or more; 0 admits one node all the same
+  /// @param nodes 0 or more; 0 admits no node
   record Count(int nodes) implements Budget {}
 
   /// A share.

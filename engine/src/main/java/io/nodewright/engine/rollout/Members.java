@@ -22,6 +22,7 @@ final class Members {
   private ByName<Instant> pickedAt;
   private ByName<Integer> order;
   private int offset;
+  private final SortedSet<String> adopted = new TreeSet<>();
 
   /// @param stored what earlier passes left
   /// @param scope nodes in scope
@@ -61,11 +62,11 @@ final class Members {
     return kept.build();
   }
 
-  /// A node at work without an entry holds a slot and gets an entry (05 §6.1 row 2).
+  /// Makes members of the nodes that have a Job or our cordon: they hold a slot already.
   void adoptWorking() {
-    SortedSet<String> adopted = new TreeSet<>();
     for (int node = 0; node < scope.size(); node++) {
-      if (scope.value(node).work() == RolloutNode.Work.JOB
+      if ((scope.value(node).work() == RolloutNode.Work.JOB
+              || scope.value(node).disruption().cordoned())
           && scope.value(node).outcome() != Outcome.COMPLETE
           && !contains(node)) {
         adopted.add(scope.name(node));
@@ -94,6 +95,11 @@ final class Members {
     }
     order = ByName.copyOf(numbers);
     pickedAt = ByName.copyOf(picked);
+  }
+
+  /// Nodes that [#adoptWorking] made members.
+  SortedSet<String> adopted() {
+    return adopted;
   }
 
   boolean contains(int node) {

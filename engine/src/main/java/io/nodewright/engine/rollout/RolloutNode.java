@@ -8,8 +8,19 @@ import java.util.SortedMap;
 /// @param outcome how it ended, if it did
 /// @param eligible whether it may run stages but for membership (05 §3.4 tests 1 to 7)
 /// @param work what of the NodeWright works on it
+/// @param disruption what counts against the budget
 public record RolloutNode(
-    SortedMap<String, String> labels, Outcome outcome, boolean eligible, Work work) {
+    SortedMap<String, String> labels,
+    Outcome outcome,
+    boolean eligible,
+    Work work,
+    Disruption disruption) {
+
+  /// A node that needs no cordon.
+  public RolloutNode(
+      SortedMap<String, String> labels, Outcome outcome, boolean eligible, Work work) {
+    this(labels, outcome, eligible, work, new Disruption(Disruption.Cordon.NONE, work == Work.JOB));
+  }
 
   /// How a node ended its part of a batch (05 §1).
   public enum Outcome {
@@ -34,18 +45,22 @@ public record RolloutNode(
     return eligible && work == Work.STRAY_POD;
   }
 
-  /// Whether it keeps its place in a batch: one that has not ended and cannot go on keeps nobody
-  /// out.
+  /// Whether it stays in its batch when other nodes are admitted.
   boolean keepsPlace() {
     return switch (outcome) {
       case COMPLETE, ERRORING -> true;
-      case NONE -> eligible;
-      case BLOCKED -> false;
+      case NONE -> eligible || disruption.holdsSlot();
+      case BLOCKED -> disruption.holdsSlot();
     };
   }
 
   /// Whether it is a running member once it is a member (05 §1).
   boolean runs() {
     return eligible && outcome == Outcome.NONE;
+  }
+
+  /// Whether its batch has to wait for it. The Job of a tainted node still has a result to score.
+  boolean keepsBatchOpen() {
+    return runs() || (outcome == Outcome.BLOCKED && disruption.job());
   }
 }

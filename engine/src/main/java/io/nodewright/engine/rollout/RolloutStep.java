@@ -3,6 +3,7 @@ package io.nodewright.engine.rollout;
 import io.nodewright.engine.names.ByName;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -14,12 +15,24 @@ import java.util.TreeSet;
 /// @param admitted members picked in this pass
 /// @param compartmentOf compartment of each node in scope
 /// @param news what is to be told
+/// @param holds compartments that their budget keeps from making progress
 public record RolloutStep(
     Membership membership,
     SortedSet<String> running,
     SortedSet<String> admitted,
     ByName<String> compartmentOf,
-    List<BatchNews> news) {
+    List<BatchNews> news,
+    SortedMap<String, BudgetHold> holds) {
+
+  /// A step in which no budget is exhausted.
+  public RolloutStep(
+      Membership membership,
+      SortedSet<String> running,
+      SortedSet<String> admitted,
+      ByName<String> compartmentOf,
+      List<BatchNews> news) {
+    this(membership, running, admitted, compartmentOf, news, Collections.emptySortedMap());
+  }
 
   /// A pass that leaves all as it was: nobody runs, nobody is picked, no batch is judged.
   public static RolloutStep standing(Membership memory) {
@@ -36,5 +49,6 @@ public record RolloutStep(
     running = Collections.unmodifiableSortedSet(new TreeSet<>(running));
     admitted = Collections.unmodifiableSortedSet(new TreeSet<>(admitted));
     news = List.copyOf(news);
+    holds = ByName.copyOf(holds);
   }
 }

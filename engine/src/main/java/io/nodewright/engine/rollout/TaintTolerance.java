@@ -29,7 +29,7 @@ public final class TaintTolerance {
 
   /// Taints that are not tolerated.
   ///
-  /// @param taints of the node, `PreferNoSchedule` included (R11)
+  /// @param taints of the node; `PreferNoSchedule` is only a hint and never blocks
   /// @param lifecycleExempt whether not-ready and unreachable are tolerated: a member with a
   ///   package in progress or erroring, so that a reboot does not cost its slot (R12, R15)
   public List<Taint> untolerated(List<Taint> taints, boolean lifecycleExempt) {
@@ -37,7 +37,9 @@ public final class TaintTolerance {
   }
 
   private boolean tolerated(Taint taint, boolean lifecycleExempt) {
-    if (UNSCHEDULABLE.tolerates(taint) || taint.equals(runtimeRequired)) {
+    if (taint.effect().equals("PreferNoSchedule")
+        || UNSCHEDULABLE.tolerates(taint)
+        || taint.equals(runtimeRequired)) {
       return true;
     }
     if (legacy && taint.equals(LEGACY_RUNTIME_REQUIRED)) {

@@ -25,6 +25,7 @@ import java.util.TreeSet;
 /// @param bootId `status.nodeInfo.bootID`; empty when not reported
 /// @param records what it carries of each NodeWright, by NodeWright name
 /// @param conditions our node conditions, by NodeWright name
+/// @param marks who owns its cordon, runtime-required taint and autoscaler annotations
 public record NodeView(
     String name,
     String uid,
@@ -37,7 +38,38 @@ public record NodeView(
     boolean ignored,
     String bootId,
     SortedMap<String, NodeRecord> records,
-    SortedMap<String, NodeConditions> conditions) {
+    SortedMap<String, NodeConditions> conditions,
+    NodeMarks marks) {
+
+  /// A node without ownership marks.
+  public NodeView(
+      String name,
+      String uid,
+      String resourceVersion,
+      SortedMap<String, String> labels,
+      List<Taint> taints,
+      boolean unschedulable,
+      boolean persistentCordon,
+      boolean untouched,
+      boolean ignored,
+      String bootId,
+      SortedMap<String, NodeRecord> records,
+      SortedMap<String, NodeConditions> conditions) {
+    this(
+        name,
+        uid,
+        resourceVersion,
+        labels,
+        taints,
+        unschedulable,
+        persistentCordon,
+        untouched,
+        ignored,
+        bootId,
+        records,
+        conditions,
+        NodeMarks.NONE);
+  }
 
   /// Copies the collections.
   public NodeView {
@@ -74,6 +106,11 @@ public record NodeView(
         conditions);
   }
 
+  /// Whether packages can run on it. A node without the OS label counts as Linux.
+  public boolean linux() {
+    return labels.getOrDefault("kubernetes.io/os", "linux").equals("linux");
+  }
+
   /// Who keeps it from being scheduled, as that NodeWright sees it (04 §4.3).
   public CordonFacts cordon(String nodeWright) {
     SortedSet<String> others = new TreeSet<>();
@@ -83,7 +120,12 @@ public record NodeView(
             others.add(name);
           }
         });
-    return new CordonFacts(unschedulable, record(nodeWright).cordons(), others, persistentCordon);
+    return new CordonFacts(
+        unschedulable,
+        record(nodeWright).cordons(),
+        others,
+        persistentCordon,
+        marks.cordonClaims());
   }
 
   /// What it carries of that NodeWright; [NodeRecord#NONE] when nothing.
@@ -118,7 +160,8 @@ public record NodeView(
         && ignored == other.ignored
         && bootId.equals(other.bootId)
         && records.equals(other.records)
-        && conditions.equals(other.conditions);
+        && conditions.equals(other.conditions)
+        && marks.equals(other.marks);
   }
 
   /// The conditions `<nw>/NotReady` and `<nw>/Erroring` of a node (02 §2.3).

@@ -1,9 +1,12 @@
 package io.nodewright.engine.snapshot;
 
+import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.ordering.Place;
 import io.nodewright.engine.status.PublishedStatus;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 
 /// A NodeWright as it was seen.
 ///
@@ -21,6 +24,9 @@ import java.util.List;
 /// @param specProblems what of the spec could not be decoded, for people; nothing starts while
 ///   there is any
 /// @param status what its status says
+/// @param stoppedCompartments annotation `stopped-compartments`: consecutive failed batches by
+///   compartment
+/// @param deletingDependents whether a foreground deletion is still removing the objects it owns
 public record NodeWrightView(
     String name,
     String uid,
@@ -34,15 +40,71 @@ public record NodeWrightView(
     String operatorVersion,
     NodeWrightSpec spec,
     List<String> specProblems,
-    PublishedStatus status) {
+    PublishedStatus status,
+    SortedMap<String, Integer> stoppedCompartments,
+    boolean deletingDependents) {
+
+  /// A NodeWright with no recorded stop and no foreground deletion.
+  public NodeWrightView(
+      String name,
+      String uid,
+      String resourceVersion,
+      long generation,
+      Instant created,
+      boolean paused,
+      boolean disabled,
+      boolean deleting,
+      boolean finalizer,
+      String operatorVersion,
+      NodeWrightSpec spec,
+      List<String> specProblems,
+      PublishedStatus status) {
+    this(
+        name,
+        uid,
+        resourceVersion,
+        generation,
+        created,
+        paused,
+        disabled,
+        deleting,
+        finalizer,
+        operatorVersion,
+        spec,
+        specProblems,
+        status,
+        Collections.emptySortedMap(),
+        false);
+  }
 
   /// Copies the problems.
   public NodeWrightView {
     specProblems = List.copyOf(specProblems);
+    stoppedCompartments = ByName.copyOf(stoppedCompartments);
   }
 
   /// Its place in the total order (05 §12.1).
   public Place place() {
     return new Place(spec.priority(), name);
+  }
+
+  /// This view with another resource version.
+  public NodeWrightView withResourceVersion(String version) {
+    return new NodeWrightView(
+        name,
+        uid,
+        version,
+        generation,
+        created,
+        paused,
+        disabled,
+        deleting,
+        finalizer,
+        operatorVersion,
+        spec,
+        specProblems,
+        status,
+        stoppedCompartments,
+        deletingDependents);
   }
 }

@@ -42,7 +42,7 @@ public record NodeStatusRule(
       return Status.BLOCKED; // 02-LN5
     }
     if (tainted) {
-      return Status.BLOCKED; // 02-LN6
+      return timedOut ? Status.ERRORING : Status.BLOCKED; // a taint must not hide a failure
     }
     if (waitsForOrder) {
       return Status.WAITING; // 02-LN7

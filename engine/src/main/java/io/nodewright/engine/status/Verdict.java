@@ -58,6 +58,8 @@ public record Verdict(
     REFUSED,
     SPEC_UNUSABLE,
     BEING_DELETED,
+    BUDGET_EXHAUSTED,
+    UNSUPPORTED_OS,
     MIGRATION_HELD
   }
 }

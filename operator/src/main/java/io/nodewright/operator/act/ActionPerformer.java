@@ -61,6 +61,7 @@ public final class ActionPerformer implements Performer {
           case Action.CreateInterruptJob(var job) -> jobs.create(job);
           case Action.EndInterruptJob end -> jobs.end(end);
           case Action.EvictPod evict -> pods.evict(evict);
+          case Action.CheckEviction check -> pods.check(check);
           case Action.DeletePod delete -> pods.delete(delete);
           case Action.DeleteJob delete -> jobs.delete(delete.seen());
           case Action.SuspendJob suspend -> jobs.suspend(suspend);
@@ -74,6 +75,7 @@ public final class ActionPerformer implements Performer {
           case Action.AddFinalizer(var seen) -> nodeWrights.addFinalizer(seen);
           case Action.RemoveFinalizer(var seen) -> nodeWrights.removeFinalizer(seen);
           case Action.StampVersion stamp -> nodeWrights.stampVersion(stamp);
+          case Action.RecordStops stops -> nodeWrights.recordStops(stops);
           case Action.WriteStatus write -> writeStatus(write);
           case Action.RecordEvent(var event) -> {
             events.record(event);
@@ -92,6 +94,7 @@ public final class ActionPerformer implements Performer {
       case Action.PatchNode patch -> nodes.reread(patch.seen());
       case Action.ConfirmGone _,
           Action.ConfirmPods _,
+          Action.CheckEviction _,
           Action.ConfirmNode _,
           Action.LookAtName _ -> {} // nothing was written
       case Action.TaintNode taint -> nodes.reread(taint.seen());
@@ -114,6 +117,7 @@ public final class ActionPerformer implements Performer {
       case Action.AddFinalizer(var seen) -> nodeWrights.reread(seen);
       case Action.RemoveFinalizer(var seen) -> nodeWrights.reread(seen);
       case Action.StampVersion stamp -> nodeWrights.reread(stamp.seen());
+      case Action.RecordStops stops -> nodeWrights.reread(stops.seen());
       case Action.WriteStatus write -> nodeWrights.reread(write.seen());
       case Action.RecordEvent _ -> {}
     }
@@ -127,6 +131,7 @@ public final class ActionPerformer implements Performer {
       case Action.PatchNode _,
           Action.ConfirmGone _,
           Action.ConfirmPods _,
+          Action.CheckEviction _,
           Action.ConfirmNode _,
           Action.LookAtName _,
           Action.TaintNode _,
@@ -149,6 +154,7 @@ public final class ActionPerformer implements Performer {
           Action.DeleteConfigMap _,
           Action.AddFinalizer _,
           Action.RemoveFinalizer _,
+          Action.RecordStops _,
           Action.StampVersion _ ->
           true;
     };

@@ -39,6 +39,10 @@ final class NodeWrightWrites {
     return patch(action.seen(), NodeWrightPatches.stampVersion(action));
   }
 
+  Outcome recordStops(Action.RecordStops action) {
+    return patch(action.seen(), NodeWrightPatches.recordStops(action));
+  }
+
   void reread(NodeWrightView seen) {
     NodeWright now = client.forRead().resources(NodeWright.class).withName(seen.name()).get();
     caches.nodeWrights().reread(seen.name(), seen.uid(), now);

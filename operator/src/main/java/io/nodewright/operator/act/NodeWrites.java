@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.node.ConditionPatches;
+import io.nodewright.api.node.CordonClaims;
 import io.nodewright.api.node.JsonPatch;
 import io.nodewright.api.node.NodePatches;
 import io.nodewright.api.node.NodeViews;
@@ -42,8 +43,15 @@ final class NodeWrites {
   }
 
   Outcome patch(Action.PatchNode decided, ListMemory memory) {
-    Action.PatchNode action = NodePatches.restsOnAbsentKeys(decided) ? anew(decided) : decided;
-    JsonPatch patch = NodePatches.of(action);
+    if (!NodePatches.restsOnAbsentKeys(decided)) {
+      return patch(decided, NodePatches.of(decided), memory);
+    }
+    Node now = read(decided.seen());
+    Action.PatchNode action = anew(decided, now);
+    return patch(action, CordonClaims.handOver(NodePatches.of(action), action, now), memory);
+  }
+
+  private Outcome patch(Action.PatchNode action, JsonPatch patch, ListMemory memory) {
     if (patch.empty()) {
       return Outcome.UNCHANGED;
     }
@@ -100,20 +108,25 @@ final class NodeWrites {
 
   /// The same patch of the node as it is now, whose version it names: a heartbeat since the
   /// decision is no conflict, another holder of the cordon is.
-  private Action.PatchNode anew(Action.PatchNode decided) {
+  private Action.PatchNode anew(Action.PatchNode decided, Node now) {
     String nodeWright = decided.nodeWright();
     NodeView seen = decided.seen();
+
+    NodeView view = views.of(now);
+    if (!view.standsAs(seen, nodeWright)) {
+      throw new KubernetesClientException("the node was modified concurrently", 409, null);
+    }
+    return new Action.PatchNode(view, nodeWright, decided.edits());
+  }
+
+  private Node read(NodeView seen) {
     Node now = client.forRead().nodes().withName(seen.name()).get();
     if (now == null) {
       caches.nodes().answeredGone(seen.name(), seen.uid());
       throw new KubernetesClientException("the node was deleted", 404, null);
     }
     caches.nodes().answered(now);
-    NodeView view = views.of(now);
-    if (!view.standsAs(seen, nodeWright)) {
-      throw new KubernetesClientException("the node was modified concurrently", 409, null);
-    }
-    return new Action.PatchNode(view, nodeWright, decided.edits());
+    return now;
   }
 
   Outcome setConditions(Action.SetNodeConditions action) {

@@ -21,8 +21,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks pods to leave, each by its UID (04 §6.3, §6.4). No answer ends the list: what one pod's
-/// budget says is no matter of the next pod.
+/// Asks pods to leave, each by its UID (04 §6.3, §6.4). No answer to an eviction ends the list:
+/// what one pod's budget says is no matter of the next pod.
 final class PodWrites {
 
   private static final Logger LOG = LoggerFactory.getLogger(PodWrites.class);
@@ -76,16 +76,31 @@ final class PodWrites {
         Evictions.deletion(delete.pod(), delete.grace()));
   }
 
+  /// Sends a dry-run eviction. Only its success lets the list go on to the reboot.
+  Outcome check(Action.CheckEviction check) {
+    PodRef pod = check.pod();
+    try {
+      // Admission webhooks learn of a dry run from the query, not from the body.
+      client.send("POST", path(pod) + "/eviction?dryRun=All", Evictions.dryRun(pod));
+      pods.allowed(pod);
+      return Outcome.DONE;
+    } catch (KubernetesClientException e) {
+      answered(new Call(pod, check.node(), check.nodeWright()), e);
+      return new Outcome.Ended("the dry-run eviction of %s did not succeed".formatted(pod.shown()));
+    }
+  }
+
+  private static String path(PodRef pod) {
+    return "/api/v1/namespaces/%s/pods/%s".formatted(pod.namespace(), pod.name());
+  }
+
   /// On whose behalf which pod goes.
   private record Call(PodRef pod, NodeView node, NodeWrightView nodeWright) {}
 
   private Outcome send(Call call, String method, String below, KubernetesResource body) {
     PodRef pod = call.pod();
     try {
-      client.send(
-          method,
-          "/api/v1/namespaces/%s/pods/%s%s".formatted(pod.namespace(), pod.name(), below),
-          body);
+      client.send(method, path(pod) + below, body);
       pods.goes(pod);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
@@ -118,6 +133,7 @@ final class PodWrites {
             "EvictionFailed",
             DrainTexts.evictionFailed(call.nodeWright().name(), call.pod(), message),
             clock.instant())); // IE11
-    return Outcome.UNCHANGED; // a later pass tries again, not this one
+    pods.failed(call.pod(), call.nodeWright().name(), message);
+    return Outcome.DONE;
   }
 }

@@ -62,6 +62,8 @@ final class Transitions {
           Action.DeleteConfigMap _,
           Action.AddFinalizer _,
           Action.RemoveFinalizer _,
+          Action.CheckEviction _,
+          Action.RecordStops _,
           Action.StampVersion _,
           Action.WriteStatus _,
           Action.RecordEvent _ -> {}

@@ -2,14 +2,17 @@ package io.nodewright.operator.connection;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.WatchEvent;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.annotation.JsonDeserialize;
 
 /// The library's JSON, for a process that keeps little of much: passes over what no view is made
 /// of, and reads the object of a watch event at once as what it is. The library by itself makes a
@@ -25,7 +28,7 @@ final class LeanJson extends KubernetesSerialization {
   protected ObjectMapper configureMapper(ObjectMapper mapper) {
     return super.configureMapper(mapper)
         .rebuild()
-        .addMixIn(ObjectMeta.class, WithoutFieldOwners.class)
+        .addMixIn(ObjectMeta.class, WithCordonOwners.class)
         .addMixIn(NodeStatus.class, WithoutImages.class)
         .build();
   }
@@ -57,9 +60,10 @@ final class LeanJson extends KubernetesSerialization {
         : new WatchEvent(super.unmarshal(json.substring(begins.end(), end), kind), begins.group(1));
   }
 
-  /// Half of each object: who set which field.
-  @JsonIgnoreProperties("managedFields")
-  private interface WithoutFieldOwners {}
+  interface WithCordonOwners {
+    @JsonDeserialize(using = LeanManagedFields.class)
+    void setManagedFields(List<ManagedFieldsEntry> entries);
+  }
 
   /// Up to fifty with all their names, on each node.
   @JsonIgnoreProperties("images")

@@ -21,21 +21,7 @@ final class NodeWrightKind implements ViewKind<NodeWright, NodeWrightView> {
 
   @Override
   public Difference difference(NodeWrightView before, NodeWrightView now) {
-    NodeWrightView sameVersion =
-        new NodeWrightView(
-            before.name(),
-            before.uid(),
-            now.resourceVersion(),
-            before.generation(),
-            before.created(),
-            before.paused(),
-            before.disabled(),
-            before.deleting(),
-            before.finalizer(),
-            before.operatorVersion(),
-            before.spec(),
-            before.specProblems(),
-            before.status());
+    NodeWrightView sameVersion = before.withResourceVersion(now.resourceVersion());
     return Caches.ofVersioned(before, sameVersion, now);
   }
 

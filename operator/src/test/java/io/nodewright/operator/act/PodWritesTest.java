@@ -14,6 +14,7 @@ import io.nodewright.api.seen.PodWatch;
 import io.nodewright.api.seen.PodWatches;
 import io.nodewright.api.seen.WatchedPods;
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.drain.BlockReason;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.Refused;
@@ -117,7 +118,10 @@ class PodWritesTest {
   void failed() throws InterruptedException {
     server.refuses(EVICTION, refusal(403, "pods/eviction is forbidden"));
 
-    assertEquals(Outcome.UNCHANGED, writes.evict(eviction(Duration.ZERO)));
+    assertEquals(Outcome.DONE, writes.evict(eviction(Duration.ZERO)));
+    assertEquals(
+        BlockReason.EVICTION_FAILED,
+        watched.seen().refused().getOrDefault("n1", List.of()).getFirst().reason());
 
     String event =
         server.awaited(request -> request.line().contains("/apis/events.k8s.io/v1/")).body();

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.WatchEvent;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import java.util.List;
 import java.util.Map;
@@ -91,5 +92,23 @@ class LeanJsonTest {
     Class<? extends KubernetesResource> kind = NodeWright.class;
     json.registerKubernetesResource(kind);
     return json;
+  }
+
+  @Test
+  void keepsWhoClaimsACordonButNotWhoPlacedItForANodeWright() {
+    Node node =
+        new LeanJson()
+            .unmarshal(
+                """
+    {"kind":"Node","apiVersion":"v1","metadata":{"managedFields":[
+      {"manager":"kubelet","fieldsV1":{"f:spec":{"f:taints":{}}}},
+      {"fieldsV1":{"f:spec":{"f:unschedulable":{}}},"manager":"health-checker"},
+      {"manager":"earlier-operator","fieldsV1":{"f:spec":{"f:unschedulable":{}},
+        "f:metadata":{"f:annotations":{"f:nodewright.nvidia.com/cordon_a":{}}}}}],
+     "name":"gpu1"}}
+    """,
+                Node.class);
+
+    assertEquals(List.of("health-checker"), new NodeViews().of(node).marks().cordonClaims());
   }
 }

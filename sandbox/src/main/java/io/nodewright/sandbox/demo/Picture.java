@@ -127,6 +127,8 @@ record Picture(List<String> lines) {
           NAME_TAKEN,
           REFUSED,
           SPEC_UNUSABLE,
+          BUDGET_EXHAUSTED,
+          UNSUPPORTED_OS,
           MIGRATION_HELD,
           WAITS_FOR_PROTECTED_PODS,
           DRAINING,

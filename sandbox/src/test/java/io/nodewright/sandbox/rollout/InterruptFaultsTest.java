@@ -75,8 +75,7 @@ class InterruptFaultsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName(
-      "I60 a reboot that never takes effect ends at its deadline, and the other node goes on")
+  @DisplayName("I60 a reboot that never takes effect ends at its deadline, and keeps its slot")
   void aRebootWithoutEffectEndsAtItsDeadline() throws IOException {
     cluster.sandbox().node("node-1").ignoreReboots();
     cluster.apply(nodeWright("ignored", "{type: reboot}", STAGE_TIMEOUT.toSeconds() + "s"));
@@ -85,12 +84,12 @@ class InterruptFaultsTest {
     inTime("ignored", "node-1", STAGE_TIMEOUT);
     verdict("ignored", "node-1", "DeadlineExceeded");
     told("ignored", "node-1", "reached its deadline");
-    cluster.awaitNode("ignored", "node-3", Status.COMPLETE);
+    keepsItsSlotUntilIgnored("ignored", "node-1", "node-3");
   }
 
   @Test
   @Tag("slow")
-  @DisplayName("a node that never comes back from its reboot is judged, and the other node goes on")
+  @DisplayName("a node that never comes back from its reboot is judged, and keeps its slot")
   void aNodeThatStaysDownIsJudged() {
     cluster.sandbox().node("node-2").stayDown();
     cluster.apply(nodeWright("gone", "{type: reboot}", STAGE_TIMEOUT.toSeconds() + "s"));
@@ -99,7 +98,15 @@ class InterruptFaultsTest {
     inTime("gone", "node-2", STAGE_TIMEOUT.plus(FAILURE_TARGET));
     verdict("gone", "node-2", "the node does not answer");
     told("gone", "node-2", "the node does not answer");
-    cluster.awaitNode("gone", "node-4", Status.COMPLETE);
+    keepsItsSlotUntilIgnored("gone", "node-2", "node-4");
+  }
+
+  private void keepsItsSlotUntilIgnored(String nodeWright, String failed, String next) {
+    cluster.until(
+        "the budget is exhausted",
+        () -> cluster.condition(nodeWright, "BudgetExhausted").isPresent());
+    assertEquals(Status.WAITING, cluster.status(nodeWright).nodeStatus().get(next));
+    cluster.label(failed, Keys.IGNORE, Keys.TRUE).awaitNode(nodeWright, next, Status.COMPLETE);
   }
 
   /// The verdict came within `bound` of the Job's start.

@@ -13,6 +13,7 @@ import io.nodewright.simulation.server.Metadata;
 import io.nodewright.simulation.time.Agenda;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -83,13 +84,27 @@ public final class PodBudgets implements Evictor {
       return;
     }
     if (budget.allowed <= 0) {
-      throw ApiFailure.budget(
-          "The disruption budget %s needs %d healthy pods and has %d currently"
-              .formatted(app(pod), budget.needed, budget.healthy));
+      throw ApiFailure.budget(refusal(name).orElseThrow());
     }
     budget.allowed--;
     budget.disrupted.add(pod.getMetadata().getUid());
     client.delete(Kind.POD, name, deletion);
+  }
+
+  @Override
+  public Optional<String> refusal(String name) {
+    Pod pod = server.get(Kind.POD, name).orElse(null);
+    Budget budget = pod == null ? null : budgets.get(app(pod));
+    if (pod == null
+        || budget == null
+        || Metadata.deleting(pod)
+        || !ran(pod)
+        || budget.allowed > 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The disruption budget %s needs %d healthy pods and has %d currently"
+            .formatted(app(pod), budget.needed, budget.healthy));
   }
 
   private void podChanged(Change<Pod> change) {

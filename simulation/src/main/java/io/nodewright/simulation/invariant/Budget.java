@@ -127,12 +127,13 @@ final class Budget implements Invariant {
     return moment.mayBeUnknown(moment.truth().lastTouched("Node"));
   }
 
-  /// With an unfinished Job or an open entry: it gets its place back, and is no admission (05
-  /// §6.1).
+  /// With our cordon, an unfinished Job or an open entry: it gets its place back, and is no
+  /// admission (05 §6.1).
   private static boolean atWork(Moment moment, NodeWrightView view, Node node) {
     Truth truth = moment.truth();
     String name = node.getMetadata().getName();
     return moment.mayHaveWorked(view.name(), name)
+        || Absent.map(node.getMetadata().getAnnotations()).containsKey(Keys.cordon(view.name()))
         || truth.jobs().stream()
             .anyMatch(
                 job ->

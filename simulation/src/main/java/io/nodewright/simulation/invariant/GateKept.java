@@ -84,6 +84,8 @@ final class GateKept implements Invariant {
       return Optional.empty();
     }
     boolean unsure = moment.mayBeUnknown(moment.truth().nodeWrightWent());
+    // A taint that the operator added goes with the last NodeWright that needs it.
+    boolean ours = Absent.map(node.getMetadata().getAnnotations()).containsKey(Keys.OWN_TAINT);
     boolean asked = false;
     for (NodeWrightView each : moment.truth().nodeWrights().values()) {
       if (!moment.knewLatest("NodeWright", each.name())) {
@@ -92,6 +94,7 @@ final class GateKept implements Invariant {
       }
       if (!each.spec().runtimeRequired()
           || each.disabled()
+          || (ours && each.deleting() && !moment.known(Fact.holdsBack(each.name(), name)))
           || !moment.truth().selects(each, node)) {
         continue;
       }
@@ -101,7 +104,7 @@ final class GateKept implements Invariant {
         return why;
       }
     }
-    return asked || unsure ? Optional.empty() : Optional.of("nobody asks for that");
+    return asked || unsure || ours ? Optional.empty() : Optional.of("nobody asks for that");
   }
 
   private Optional<String> keeps(Moment moment, NodeWrightView by, Node node) {

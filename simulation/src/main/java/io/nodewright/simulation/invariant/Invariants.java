@@ -10,6 +10,8 @@ import io.nodewright.simulation.time.Agenda;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// All invariants of a run. Those about what only a whole run shows are with it: V-live, V-quiet,
 /// V-crash, V-isolation.
@@ -25,7 +27,12 @@ public final class Invariants {
 
   /// @param origin tells when writes were decided
   public Invariants(
-      Scenario scenario, Agenda agenda, ApiServer server, WriteOrigin origin, Findings findings) {
+      Scenario scenario,
+      Agenda agenda,
+      ApiServer server,
+      WriteOrigin origin,
+      Function<String, Optional<Host>> hosts,
+      Findings findings) {
     this.agenda = agenda;
     this.origin = origin;
     this.lag = Lag.of(scenario);
@@ -36,6 +43,8 @@ public final class Invariants {
         List.of(
             new Budget(Lag.clock(scenario)),
             new MembersWork(),
+            new CordonsWithinBudget(),
+            new ReadyMeansDone(hosts),
             new NodeOrder(),
             new StopsStay(),
             new GateKept(scenario.settings().reapplyOnReboot()),

@@ -3,6 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.nodewright.api.Keys;
+import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.api.value.Absent;
 import io.nodewright.simulation.operator.Writer;
 import io.nodewright.simulation.people.Gates;
@@ -67,8 +68,11 @@ final class OthersKeys implements Invariant {
   }
 
   /// Keys that belong to the node and to no NodeWright (05 §13).
-  private static boolean ofGates(String key) {
+  private static boolean shared(String key) {
     return key.equals(Keys.RUNTIME_REQUIRED_CORDON)
+        || key.equals(Keys.OWN_TAINT)
+        || key.equals(Keys.SCALE_DOWN_GUARDS)
+        || ScaleDownGuards.KEYS.contains(key)
         || key.equals(Keys.autoTaint(Gates.CONFIGURED.getKey()));
   }
 
@@ -87,7 +91,7 @@ final class OthersKeys implements Invariant {
     for (String key : keys) {
       if (!Objects.equals(before.get(key), after.get(key))
           && !key.endsWith("_" + nodeWright)
-          && !ofGates(key)) {
+          && !shared(key)) {
         findings.violated(
             id(), moment.at(), "a write for %s changes %s on %s".formatted(nodeWright, key, node));
       }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
+import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.api.value.Absent;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -68,6 +69,9 @@ public final class Settlement {
     if (annotations.keySet().stream().anyMatch(key -> key.startsWith(Keys.cordon("")))) {
       return Optional.of(name + " is still cordoned by us");
     }
+    if (ScaleDownGuards.KEYS.stream().anyMatch(annotations::containsKey)) {
+      return Optional.of(name + " is still protected from scale-down");
+    }
     boolean asked =
         truth.nodeWrights().values().stream()
             .anyMatch(each -> each.spec().runtimeRequired() && truth.selects(each, node));
@@ -82,7 +86,10 @@ public final class Settlement {
     boolean gated =
         Absent.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
             .anyMatch(Gates::gates);
-    return gated && asked // and everybody is through, or the above would have told
+    return gated
+            && (asked
+                || annotations.containsKey(
+                    Keys.OWN_TAINT)) // and everybody is through, or the above would have told
         ? Optional.of(name + " keeps its gate, with everybody through")
         : Optional.empty();
   }
@@ -167,7 +174,9 @@ public final class Settlement {
           found != null
               && found.version().equals(spec.ref().version())
               && found.configured().equals(spec.ref().version())
-              && (found.config().equals(spec.configMap()) || told(nodeWright, spec, nodeName));
+              && (found.config().equals(spec.configMap())
+                  || (ReadyMeansDone.configUnknown(truth, nodeWright, spec, node)
+                      && told(nodeWright, spec, nodeName)));
       if (!right) {
         return Optional.of(
             "%s of %s is recorded as done on %s, where the host has %s and the spec %s"

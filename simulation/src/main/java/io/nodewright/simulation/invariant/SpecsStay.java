@@ -11,8 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /// V-spec: what people write is theirs. An operator never changes a NodeWright's spec, its labels
-/// or its generation, no annotation but that of its version, and nothing at all of a policy (01
-/// §2).
+/// or its generation, no annotation but its own, and nothing at all of a policy (01 §2).
 final class SpecsStay implements Invariant {
 
   @Override
@@ -51,6 +50,7 @@ final class SpecsStay implements Invariant {
     Map<String, String> annotations =
         new HashMap<>(Absent.map(object.getMetadata().getAnnotations()));
     annotations.remove(Keys.OPERATOR_VERSION);
+    annotations.remove(Keys.STOPPED_COMPARTMENTS);
     return annotations;
   }
 }

@@ -150,22 +150,7 @@ final class Caches {
   }
 
   private static boolean sameButVersion(NodeWrightView before, NodeWrightView now) {
-    return before.equals(now)
-        || new NodeWrightView(
-                before.name(),
-                before.uid(),
-                now.resourceVersion(),
-                before.generation(),
-                before.created(),
-                before.paused(),
-                before.disabled(),
-                before.deleting(),
-                before.finalizer(),
-                before.operatorVersion(),
-                before.spec(),
-                before.specProblems(),
-                before.status())
-            .equals(now);
+    return before.equals(now) || before.withResourceVersion(now.resourceVersion()).equals(now);
   }
 
   private static boolean sameButVersion(ConfigMapView before, ConfigMapView now) {

@@ -81,7 +81,8 @@ final class DrainMutations {
                     node.ignored(),
                     node.bootId(),
                     node.records(),
-                    node.conditions())));
+                    node.conditions(),
+                    node.marks())));
     return spoilt;
   }
 

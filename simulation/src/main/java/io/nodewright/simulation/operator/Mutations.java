@@ -35,9 +35,15 @@ final class Mutations {
 
   Decision decide(FleetSnapshot all, String nodeWright, Instant now) {
     FleetSnapshot seen = rollouts.seen(drains.seen(all), nodeWright);
+    if (!protections.on(Protection.SLOT_KEPT)) {
+      seen = GuaranteeMutations.freeingSlots(seen);
+    }
     Decision decision = drains.decision(engine.decide(seen, nodeWright, now, memory));
     if (!protections.on(Protection.MEMBERSHIP_BEFORE_WORK)) {
       decision = withoutWaitingForMembership(seen, decision, now);
+    }
+    if (!protections.on(Protection.READY_AFTER_CONFIG)) {
+      decision = GuaranteeMutations.readyByRecords(decision);
     }
     if (!protections.on(Protection.CONFIG_GATE)) {
       decision = withConfigAtOnce(seen, decision);
@@ -94,7 +100,9 @@ final class Mutations {
                 view.operatorVersion(),
                 view.spec(),
                 view.specProblems(),
-                write.status()));
+                write.status(),
+                view.stoppedCompartments(),
+                view.deletingDependents()));
         Decision next = engine.decide(with(seen, views), view.name(), now);
         return with(decision, next.nodes(), decision.own());
       }

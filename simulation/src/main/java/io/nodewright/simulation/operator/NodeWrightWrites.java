@@ -36,6 +36,10 @@ final class NodeWrightWrites {
     patch(action.seen(), NodeWrightPatches.stampVersion(action), then);
   }
 
+  void recordStops(Action.RecordStops action, Consumer<Outcome> then) {
+    patch(action.seen(), NodeWrightPatches.recordStops(action), then);
+  }
+
   void reread(NodeWrightView seen, Consumer<Reply<Void>> then) {
     requests.read(
         Kind.NODEWRIGHT,

@@ -55,6 +55,7 @@ final class Performer {
       case Action.CreateInterruptJob(var job) -> jobs.create(job, then);
       case Action.EndInterruptJob end -> jobs.end(end, then);
       case Action.EvictPod evict -> pods.evict(evict, then);
+      case Action.CheckEviction check -> pods.check(check, then);
       case Action.DeletePod delete -> pods.delete(delete, then);
       case Action.DeleteJob delete -> jobs.delete(delete.seen(), then);
       case Action.SuspendJob suspend -> jobs.suspend(suspend, then);
@@ -68,6 +69,7 @@ final class Performer {
       case Action.AddFinalizer(var seen) -> nodeWrights.addFinalizer(seen, then);
       case Action.RemoveFinalizer(var seen) -> nodeWrights.removeFinalizer(seen, then);
       case Action.StampVersion stamp -> nodeWrights.stampVersion(stamp, then);
+      case Action.RecordStops stops -> nodeWrights.recordStops(stops, then);
       case Action.WriteStatus write -> statuses.perform(write, then);
       case Action.RecordEvent(var event) -> {
         events.record(event);
@@ -80,7 +82,11 @@ final class Performer {
   void reread(Action action, Consumer<Reply<Void>> then) {
     switch (action) {
       case Action.PatchNode patch -> nodes.reread(patch.seen(), then);
-      case Action.ConfirmGone _, Action.ConfirmPods _, Action.ConfirmNode _, Action.LookAtName _ ->
+      case Action.ConfirmGone _,
+          Action.ConfirmPods _,
+          Action.CheckEviction _,
+          Action.ConfirmNode _,
+          Action.LookAtName _ ->
           then.accept(Replies.nothing());
       case Action.TaintNode taint -> nodes.reread(taint.seen(), then);
       case Action.SetNodeConditions set -> nodes.reread(set.seen(), then);
@@ -102,6 +108,7 @@ final class Performer {
       case Action.AddFinalizer(var seen) -> nodeWrights.reread(seen, then);
       case Action.RemoveFinalizer(var seen) -> nodeWrights.reread(seen, then);
       case Action.StampVersion stamp -> nodeWrights.reread(stamp.seen(), then);
+      case Action.RecordStops stops -> nodeWrights.reread(stops.seen(), then);
       case Action.WriteStatus write -> nodeWrights.reread(write.seen(), then);
       case Action.RecordEvent _ -> then.accept(Replies.nothing());
     }

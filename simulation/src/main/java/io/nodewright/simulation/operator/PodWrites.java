@@ -62,6 +62,29 @@ final class PodWrites {
         then);
   }
 
+  void check(Action.CheckEviction check, Consumer<Outcome> then) {
+    PodRef pod = check.pod();
+    String nodeWright = check.nodeWright().name();
+    requests.<Optional<String>>read(
+        Kind.POD,
+        pod.name(),
+        _ -> evictor.refusal(pod.name()),
+        reply -> {
+          switch (reply) {
+            case Reply.Answered<Optional<String>>(Optional<String> refused) -> {
+              refused.ifPresentOrElse(
+                  text -> pods.stays(new Refused(pod, nodeWright, text, clock.now())),
+                  () -> pods.allowed(pod));
+              then.accept(refused.<Outcome>map(Outcome.Ended::new).orElse(Outcome.DONE));
+            }
+            case Reply.Failed<Optional<String>>(Failure failure) -> {
+              pods.failed(pod, nodeWright, failure.message());
+              then.accept(new Outcome.Ended(failure.message()));
+            }
+          }
+        });
+  }
+
   void delete(Action.DeletePod delete, Consumer<Outcome> then) {
     Deletion deletion = deletion(Evictions.deletion(delete.pod(), delete.grace()));
     send(
@@ -123,7 +146,8 @@ final class PodWrites {
                 pods.goes(pod);
                 then.accept(Outcome.DONE);
               } else {
-                then.accept(Outcome.UNCHANGED); // a later pass tries again
+                pods.failed(pod, nodeWright, failure.message());
+                then.accept(Outcome.DONE);
               }
             }
           }

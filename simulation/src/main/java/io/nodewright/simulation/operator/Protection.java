@@ -75,6 +75,10 @@ public enum Protection {
   STOPS("stops"),
   /// A batch is no larger than its policy says.
   BATCH_SIZE("batch-size"),
+  /// A cordoned node keeps its budget slot when another controller taints it.
+  SLOT_KEPT("slot-kept"),
+  /// `Ready` waits for a changed configMap to reach the hosts.
+  READY_AFTER_CONFIG("ready-after-config"),
   /// A status that is stored already is not written again.
   STATUS_SKIPPED_WHEN_EQUAL("status-skipped-when-equal");
 

@@ -7,9 +7,11 @@ import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.PublishedStatus.CompartmentStatus;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -70,7 +72,8 @@ final class RolloutMutations {
                     node.ignored(),
                     node.bootId(),
                     node.records(),
-                    node.conditions())));
+                    node.conditions(),
+                    node.marks())));
     return spoilt;
   }
 
@@ -101,7 +104,11 @@ final class RolloutMutations {
           view,
           view.disabled(),
           view.spec(),
-          copy(view.status(), Collections.emptySortedMap(), view.status().compartments()));
+          copy(
+              view.status(),
+              Collections.emptySortedMap(),
+              view.status().compartments(),
+              view.status().conditions()));
     }
     if (!protections.on(Protection.STOPS)) {
       SortedMap<String, CompartmentStatus> goingOn = new TreeMap<>();
@@ -110,7 +117,7 @@ final class RolloutMutations {
           view,
           view.disabled(),
           view.spec(),
-          copy(view.status(), view.status().nodeOrder(), goingOn));
+          copy(view.status(), view.status().nodeOrder(), goingOn, view.status().conditions()));
     }
     return copy(view, view.disabled(), allAtOnce(view.spec()), view.status());
   }
@@ -172,13 +179,16 @@ final class RolloutMutations {
         view.operatorVersion(),
         spec,
         view.specProblems(),
-        status);
+        status,
+        view.stoppedCompartments(),
+        view.deletingDependents());
   }
 
-  private static PublishedStatus copy(
+  static PublishedStatus copy(
       PublishedStatus status,
       SortedMap<String, Integer> order,
-      SortedMap<String, CompartmentStatus> compartments) {
+      SortedMap<String, CompartmentStatus> compartments,
+      List<Condition> conditions) {
     return new PublishedStatus(
         status.status(),
         status.present(),
@@ -188,7 +198,7 @@ final class RolloutMutations {
         status.nodesInProgress(),
         status.completeNodes(),
         status.packageList(),
-        status.conditions(),
+        conditions,
         status.nodePriority(),
         status.nodeOrderOffset(),
         order,

@@ -5,6 +5,7 @@ import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.invariant.Findings;
 import io.nodewright.simulation.invariant.Invariants;
 import io.nodewright.simulation.invariant.Settlement;
+import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.node.Machine;
 import io.nodewright.simulation.operator.Protections;
 import io.nodewright.simulation.operator.WritePlan;
@@ -16,6 +17,7 @@ import io.nodewright.simulation.time.Agenda;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// One run of a scenario, from its beginning to the peace after its calm: disturbed until the calm,
@@ -57,13 +59,12 @@ public final class Run {
     this.plan = plan;
     this.chronicle = chronicle;
     this.world = new World(scenario, protections, plan, this::decided, this::ran);
+    Function<String, Optional<Host>> hosts =
+        node -> Optional.ofNullable(world.cluster().machines().get(node)).map(Machine::host);
     this.invariants =
         new Invariants(
-            scenario, world.agenda(), world.cluster().server(), world.origin(), findings);
-    this.settlement =
-        new Settlement(
-            invariants.truth(),
-            node -> Optional.ofNullable(world.cluster().machines().get(node)).map(Machine::host));
+            scenario, world.agenda(), world.cluster().server(), world.origin(), hosts, findings);
+    this.settlement = new Settlement(invariants.truth(), hosts);
     this.hotLoop = new HotLoop(scenario.nodes().size(), scenario.nodeWrights().size());
     world.cluster().server().observe(this::changed);
   }

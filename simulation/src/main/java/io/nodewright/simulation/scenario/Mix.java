@@ -10,6 +10,8 @@ public enum Mix {
   INTERRUPTS("interrupts"),
   /// Each has policies, orders and gates.
   ROLLOUTS("rollouts"),
+  /// Each interrupts more nodes than its budget allows at once, while others taint them.
+  BUDGETS("budgets"),
   /// Each has all of both, whatever its size.
   BOTH("both");
 
@@ -34,7 +36,8 @@ public enum Mix {
       }
     }
     throw new IllegalArgumentException(
-        "--only: no kind \"%s\"; there are all, interrupts, rollouts and both".formatted(word));
+        "--only: no kind \"%s\"; there are all, interrupts, rollouts, budgets and both"
+            .formatted(word));
   }
 
   /// Whether there is nothing that none of its scenarios has.
@@ -48,6 +51,7 @@ public enum Mix {
       case ALL -> ScenarioMaker.of(seed);
       case INTERRUPTS -> ScenarioMaker.interrupting(seed, size(seed));
       case ROLLOUTS -> ScenarioMaker.rollingOut(seed, size(seed));
+      case BUDGETS -> ScenarioMaker.underBudget(seed, size(seed));
       case BOTH -> ScenarioMaker.withBoth(seed, size(seed));
     };
   }
@@ -55,6 +59,6 @@ public enum Mix {
   /// How much there is in the scenario of a seed; far cheaper than the scenario.
   public Size size(long seed) {
     Size size = Size.of(new Dice(seed));
-    return this == INTERRUPTS && size == Size.LARGE ? Size.MEDIUM : size;
+    return (this == INTERRUPTS || this == BUDGETS) && size == Size.LARGE ? Size.MEDIUM : size;
   }
 }

@@ -22,6 +22,9 @@ public final class ScenarioMaker {
   /// apart too.
   private static final int ROLLING_OUT = 12;
 
+  /// One in so many of those with interrupts has a tight budget and foreign taints.
+  private static final int UNDER_BUDGET = 6;
+
   private final Dice dice;
   private final Size size;
 
@@ -36,6 +39,9 @@ public final class ScenarioMaker {
     Size size = Size.of(dice);
     boolean interrupts =
         size != Size.LARGE && dice.part("interrupts").roll(INTERRUPTING, "has") == 0;
+    if (interrupts && dice.part("budgets").roll(UNDER_BUDGET, "has") == 0) {
+      return underBudget(seed, size);
+    }
     Scenario scenario = interrupts ? interrupting(seed, size) : of(seed, size);
     return dice.part("rollouts").roll(ROLLING_OUT, "has") == 0 ? rollingOut(scenario) : scenario;
   }
@@ -59,6 +65,11 @@ public final class ScenarioMaker {
   /// The scenario of a seed if it had interrupts and workloads, and policies, an order and gates.
   public static Scenario withBoth(long seed, Size size) {
     return rollingOut(interrupting(seed, size));
+  }
+
+  /// The scenario of a seed if it had interrupts, a tight budget and foreign taints.
+  public static Scenario underBudget(long seed, Size size) {
+    return new BudgetMaker(new Dice(seed).part("budgets"), interrupting(seed, size)).scenario();
   }
 
   private static Scenario rollingOut(Scenario scenario) {

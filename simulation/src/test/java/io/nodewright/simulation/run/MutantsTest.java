@@ -49,10 +49,13 @@ class MutantsTest {
   /// Those that a small scenario shows.
   static Stream<Arguments> mutantsOfSmallScenarios() {
     return Stream.of(
+        arguments(Protection.SLOT_KEPT, ScenarioMaker.underBudget(6L, Size.TINY), "V-disruption"),
+        arguments(Protection.READY_AFTER_CONFIG, ScenarioMaker.of(2L, Size.TINY), "V-ready"),
         arguments(Protection.LOST_PODS, ScenarioMaker.of(200_391L, Size.SMALL), "V-once"),
         arguments(Protection.NODE_UID, ScenarioMaker.of(502L, Size.SMALL), "LW2"),
-        arguments(Protection.JOB_NAMES, ScenarioMaker.of(1_961L, Size.SMALL), "V-once"),
-        arguments(Protection.LEFT_PODS, ScenarioMaker.of(90_001_913L, Size.TINY), "V-once"),
+        arguments(Protection.JOB_NAMES, retimed(ScenarioMaker.of(1_961L, Size.SMALL), 1), "V-once"),
+        arguments(
+            Protection.LEFT_PODS, retimed(ScenarioMaker.of(90_001_913L, Size.TINY), 1), "V-once"),
         arguments(Protection.FIRST_LOOK, ScenarioMaker.of(90_002_075L, Size.TINY), "LX4"),
         arguments(Protection.DOUBTED_ABSENCE, ScenarioMaker.of(51_000_525L, Size.TINY), "V-once"),
         arguments(Protection.JOB_UID, ScenarioMaker.interrupting(5_000_235L, Size.TINY), "LW2"),
@@ -62,11 +65,25 @@ class MutantsTest {
         arguments(
             Protection.CONFIRMED_ABSENCE,
             ScenarioMaker.interrupting(41_000_531L, Size.TINY),
-            "V-once"),
+            "V-ready"),
         arguments(
             Protection.CORDON_KEPT_AT_RESET,
             ScenarioMaker.interrupting(4L, Size.SMALL),
             "V-cordon"));
+  }
+
+  /// The same disturbances with the latencies of another seed. When a change to the operator moves
+  /// a rare race out of its pinned scenario, this finds it again within a few seeds.
+  private static Scenario retimed(Scenario from, long seed) {
+    return new Scenario(
+        seed,
+        from.settings(),
+        from.nodes(),
+        from.policies(),
+        from.nodeWrights(),
+        from.workloads(),
+        from.disturbances(),
+        from.calm());
   }
 
   /// Those that another protection does for, in what has been tried: both are left out.

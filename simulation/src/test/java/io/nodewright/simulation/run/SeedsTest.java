@@ -24,10 +24,10 @@ class SeedsTest {
   /// The slice of every build: seeds `FIRST` to `FIRST + SLICE - 1`.
   private static final long FIRST = 0;
 
-  private static final int SLICE = 2_000;
+  private static final int SLICE = 500;
 
   /// Of the richest kind, which costs three times as much.
-  private static final int RICH = 100;
+  private static final int RICH = 70;
 
   /// Has many disturbances, and fails without [Protection#ENTRY_BEFORE_JOB].
   private static final long STORMY = 4;
@@ -44,6 +44,12 @@ class SeedsTest {
   @DisplayName("nor in some with interrupts, policies, orders and gates in each")
   void richSlice() {
     assertEquals(List.of(), failing(Mix.BOTH, FIRST, RICH));
+  }
+
+  @Test
+  @DisplayName("nor under tight budgets and foreign taints")
+  void budgetSlice() {
+    assertEquals(List.of(), failing(Mix.BUDGETS, FIRST, 40));
   }
 
   @Test

@@ -1,0 +1,79 @@
+package io.nodewright.api.node;
+
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.nodewright.api.Keys;
+import io.nodewright.api.value.Absent;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.drain.CordonFacts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// Reads from `managedFields` who else wants a node cordoned.
+public final class CordonClaims {
+  /// The API server derives this from the operator's user agent.
+  private static final String OPERATOR = "nodewright-operator";
+
+  /// Whoever wrote one of these cordoned for a NodeWright, possibly as an earlier operator.
+  private static final List<String> OWNER_RECORDS =
+      List.of(
+          "f:" + Keys.cordon(""),
+          "f:" + Keys.LEGACY_PREFIX + "cordon_",
+          "f:" + Keys.RUNTIME_REQUIRED_CORDON);
+
+  private CordonClaims() {}
+
+  /// The other field managers of `spec.unschedulable`, sorted.
+  static List<String> of(ObjectMeta meta) {
+    return Absent.list(meta.getManagedFields()).stream()
+        .filter(entry -> cordons(entry) && !ours(entry))
+        .map(entry -> Absent.text(entry.getManager()))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /// Extends the patch that leaves a cordon to another manager so that it also gives up our
+  /// ownership of the field. Otherwise the node would stay cordoned after that manager withdraws.
+  ///
+  /// @param node the version of the node that `patch` is conditional on
+  public static JsonPatch handOver(JsonPatch patch, Action.PatchNode action, Node node) {
+    CordonFacts cordon = action.seen().cordon(action.nodeWright());
+    if (!action.edits().contains(new NodeEdit.ReleaseCordon(false))
+        || !cordon.others().isEmpty()
+        || cordon.persistent()) {
+      return patch;
+    }
+    List<PatchOperation> operations = new ArrayList<>(patch.operations());
+    List<ManagedFieldsEntry> entries = Absent.list(node.getMetadata().getManagedFields());
+    for (int i = 0; i < entries.size(); i++) {
+      if (cordons(entries.get(i)) && ours(entries.get(i))) {
+        operations.add(
+            new PatchOperation.Remove(
+                "/metadata/managedFields/" + i + "/fieldsV1/f:spec/f:unschedulable"));
+      }
+    }
+    return new JsonPatch(operations);
+  }
+
+  private static boolean cordons(ManagedFieldsEntry entry) {
+    return child(fields(entry), "f:spec").containsKey("f:unschedulable");
+  }
+
+  private static boolean ours(ManagedFieldsEntry entry) {
+    return OPERATOR.equals(entry.getManager())
+        || child(child(fields(entry), "f:metadata"), "f:annotations").keySet().stream()
+            .anyMatch(key -> OWNER_RECORDS.stream().anyMatch(String.valueOf(key)::startsWith));
+  }
+
+  private static Map<?, ?> fields(ManagedFieldsEntry entry) {
+    return entry.getFieldsV1() == null ? Map.of() : entry.getFieldsV1().getAdditionalProperties();
+  }
+
+  private static Map<?, ?> child(Map<?, ?> fields, String name) {
+    return fields.get(name) instanceof Map<?, ?> child ? child : Map.of();
+  }
+}

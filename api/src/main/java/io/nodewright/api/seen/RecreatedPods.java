@@ -1,0 +1,75 @@
+package io.nodewright.api.seen;
+
+import io.nodewright.engine.drain.BlockReason;
+import io.nodewright.engine.drain.PodRef;
+import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.drain.Refused;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Notices controllers that put each replacement of an evicted pod on the same cordoned node, as
+/// they do when the pod template sets `nodeName`. One instance serves one node's drain.
+final class RecreatedPods {
+  /// Leaves room for replacements that the scheduler bound before it saw the cordon.
+  private static final int MAX_ROUNDS = 3;
+
+  private static final String MESSAGE =
+      "its controller keeps re-creating it on this node, so evictions are paused; check the pod template for nodeName";
+
+  private final Map<String, Round> byController = new HashMap<>();
+  private final Map<PodRef, Arrival> arrivals = new HashMap<>();
+
+  /// The latest evictions of a controller's pods; `number` counts generations of replacements.
+  private record Round(int number, Instant at) {}
+
+  /// @param round how many rounds of evictions preceded the pod
+  private record Arrival(String controller, int round) {}
+
+  /// Takes the pods that a decision is about to see.
+  void observe(List<PodView> pods) {
+    arrivals.keySet().retainAll(pods.stream().map(PodView::ref).collect(Collectors.toSet()));
+    for (PodView pod : pods) {
+      if (!pod.controllerUid().isEmpty()) {
+        Round last = byController.get(pod.controllerUid());
+        arrivals.putIfAbsent(
+            pod.ref(), new Arrival(pod.controllerUid(), last == null ? 0 : last.number()));
+      }
+    }
+  }
+
+  /// Notes an accepted eviction; pods of other nodes are ignored.
+  void evicted(PodRef pod, Instant now) {
+    Arrival arrival = arrivals.get(pod);
+    if (arrival != null) {
+      byController.merge(
+          arrival.controller(),
+          new Round(arrival.round() + 1, now),
+          (last, next) -> next.number() >= last.number() ? next : last);
+    }
+  }
+
+  /// Why the pod is not evicted for now; empty unless it is one replacement too many.
+  Optional<Refused> refusal(PodView pod, String nodeWright) {
+    Arrival arrival = arrivals.get(pod.ref());
+    if (arrival == null
+        || arrival.round() < MAX_ROUNDS
+        || pod.staysOnCordoned()
+        || pod.terminating()) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(byController.get(arrival.controller()))
+        .map(
+            last ->
+                new Refused(
+                    pod.ref(),
+                    nodeWright,
+                    MESSAGE,
+                    last.at(),
+                    BlockReason.POD_RECREATED,
+                    last.number()));
+  }
+}

@@ -1,0 +1,220 @@
+package io.nodewright.engine.rollout;
+
+import io.nodewright.engine.names.ByName;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// One compartment's part of a pass: resumes its members, scores a finished batch and admits the
+/// next. Nodes are identified by their index in the scope.
+final class CompartmentRun {
+  private final CompartmentSpec spec;
+  private final ByName<RolloutNode> scope;
+  private final BitSet population;
+  private final Members members;
+  private final Slots slots;
+  private final Tally tally;
+  private final SortedSet<String> running = new TreeSet<>();
+  private final SortedSet<String> picked = new TreeSet<>();
+  private final List<BatchNews> news = new ArrayList<>();
+  private boolean progressing;
+  private boolean waiting;
+
+  /// @param state the batch state to store
+  /// @param running members that may run stages
+  /// @param picked nodes admitted in this pass
+  /// @param hold why nothing proceeds, if the budget is the cause
+  record Result(
+      BatchState state,
+      SortedSet<String> running,
+      SortedSet<String> picked,
+      List<BatchNews> news,
+      Optional<BudgetHold> hold) {}
+
+  CompartmentRun(
+      CompartmentSpec spec,
+      ByName<RolloutNode> scope,
+      BitSet population,
+      Members members,
+      Slots slots) {
+    this.spec = spec;
+    this.scope = scope;
+    this.population = population;
+    this.members = members;
+    this.slots = slots;
+    this.tally = tally(population);
+  }
+
+  /// @param allAtOnce whether nodes are admitted without waiting for the batch to end
+  /// @param ignoreStops whether a stopped compartment continues
+  Result run(BatchState stored, boolean allAtOnce, boolean ignoreStops) {
+    BitSet current = currentBatch(stored);
+    BatchState state = stored.withMembers(names(current));
+    resume(current, size(state));
+    boolean ended = population.stream().noneMatch(this::keepsBatchOpen);
+    if (ended) {
+      state = evaluate(current, state);
+    }
+    if ((ended || allAtOnce) && (!state.shouldStop() || ignoreStops)) {
+      state = admit(state);
+    }
+    boolean held = waiting && !progressing && picked.isEmpty();
+    return new Result(
+        state, running, picked, news, held ? slots.hold(size(state)) : Optional.empty());
+  }
+
+  private int size(BatchState state) {
+    if (spec.budget() instanceof Budget.Count(int nodes) && nodes == 0) {
+      return 0;
+    }
+    return BatchGrowth.nextSize(
+        spec.strategy(),
+        spec.budget().ceiling(tally.nodes()),
+        state,
+        tally.progress(),
+        tally.nodes());
+  }
+
+  private BitSet currentBatch(BatchState stored) {
+    BitSet kept = new BitSet();
+    for (String name : stored.currentBatchNodes()) {
+      int node = scope.place(name);
+      if (node >= 0 && (members.contains(node) || outcome(node) == RolloutNode.Outcome.COMPLETE)) {
+        kept.set(node);
+      }
+    }
+    if (kept.isEmpty() && !stored.shouldStop()) {
+      // A canary that was reset keeps its cordon, and its next result must be scored.
+      members.adopted().stream()
+          .mapToInt(scope::place)
+          .filter(node -> population.get(node) && scope.value(node).runs())
+          .filter(node -> disruption(node).cordoned())
+          .forEach(kept::set);
+    }
+    return kept;
+  }
+
+  private void resume(BitSet current, int size) {
+    // A batch that was admitted under a larger size finishes, but cordons only within the new one.
+    int places = Math.max(size, members.countIn(current));
+    List<Integer> eligible =
+        population.stream()
+            .filter(node -> members.contains(node) && scope.value(node).eligible())
+            .boxed()
+            .sorted(resumeOrder(current))
+            .toList();
+    int resumed = 0;
+    for (int node : eligible) {
+      boolean cordons = disruption(node).wantsCordon();
+      if (outcome(node) == RolloutNode.Outcome.ERRORING) {
+        // A failed package does not hold back the node's other packages.
+        if (!cordons || slots.claim(node, size)) {
+          running.add(scope.name(node));
+        }
+      } else if (scope.value(node).runs()) {
+        if (resumed < Math.max(1, places) && slots.claim(node, cordons ? size : places)) {
+          running.add(scope.name(node));
+          resumed++;
+          progressing = true;
+        } else {
+          waiting = true;
+        }
+      }
+    }
+  }
+
+  /// Disrupted nodes come first, because only their progress frees a slot.
+  private Comparator<Integer> resumeOrder(BitSet current) {
+    return Comparator.comparing((Integer node) -> !disruption(node).holdsSlot())
+        .thenComparing(node -> disruption(node).cordon() != Disruption.Cordon.PENDING)
+        .thenComparing(node -> !current.get(node))
+        .thenComparing(members::pickedAt);
+  }
+
+  private boolean keepsBatchOpen(int node) {
+    return members.contains(node) ? scope.value(node).keepsBatchOpen() : scope.value(node).strays();
+  }
+
+  private BatchState evaluate(BitSet current, BatchState state) {
+    Tally batch = tally(current);
+    BatchEvaluation evaluation =
+        BatchEvaluation.of(
+            spec,
+            state,
+            new BatchEvaluation.Counts(
+                batch.nodes(),
+                batch.complete(),
+                batch.erroring(),
+                batch.blocked(),
+                tally.nodes(),
+                tally.erroring(),
+                tally.progress()));
+    news.addAll(evaluation.news());
+    return evaluation.state();
+  }
+
+  /// Fills the free slots in name order. Members that can neither proceed nor hold a slot leave the
+  /// batch.
+  private BatchState admit(BatchState state) {
+    waiting |= population.stream().anyMatch(this::candidate);
+    population.stream()
+        .filter(this::candidate)
+        .limit(slots.free(size(state)))
+        .forEach(node -> picked.add(scope.name(node)));
+    if (picked.isEmpty()) {
+      return state;
+    }
+    news.add(new BatchNews.Started(spec.name(), state.currentBatch(), List.copyOf(picked)));
+    SortedSet<String> inBatch = new TreeSet<>(picked);
+    for (String name : state.currentBatchNodes()) {
+      if (scope.value(scope.place(name)).keepsPlace()) {
+        inBatch.add(name);
+      }
+    }
+    return state.withMembers(inBatch);
+  }
+
+  private boolean candidate(int node) {
+    return !members.contains(node) && scope.value(node).runs();
+  }
+
+  private RolloutNode.Outcome outcome(int node) {
+    return scope.value(node).outcome();
+  }
+
+  private Disruption disruption(int node) {
+    return scope.value(node).disruption();
+  }
+
+  private record Tally(int nodes, int complete, int erroring, int blocked) {
+    /// Complete and failed nodes, in percent of all.
+    int progress() {
+      return nodes == 0 ? 0 : (complete + erroring) * 100 / nodes;
+    }
+  }
+
+  private Tally tally(BitSet nodes) {
+    int complete = 0;
+    int erroring = 0;
+    int blocked = 0;
+    for (int node = nodes.nextSetBit(0); node >= 0; node = nodes.nextSetBit(node + 1)) {
+      switch (outcome(node)) {
+        case NONE -> {}
+        case COMPLETE -> complete++;
+        case ERRORING -> erroring++;
+        case BLOCKED -> blocked++;
+      }
+    }
+    return new Tally(nodes.cardinality(), complete, erroring, blocked);
+  }
+
+  private SortedSet<String> names(BitSet nodes) {
+    SortedSet<String> names = new TreeSet<>();
+    nodes.stream().forEach(node -> names.add(scope.name(node)));
+    return names;
+  }
+}

@@ -1,0 +1,34 @@
+package io.nodewright.engine.snapshot;
+
+import java.util.List;
+
+/// Who owns the parts of a node that the operator shares with other controllers.
+///
+/// @param cordonClaims other field managers that own `spec.unschedulable`, sorted
+/// @param ownTaint whether the operator added the current runtime-required taint
+/// @param scaleDown the autoscalers' do-not-remove annotations
+public record NodeMarks(List<String> cordonClaims, boolean ownTaint, ScaleDown scaleDown) {
+  /// A node that nobody has marked.
+  public static final NodeMarks NONE = new NodeMarks(List.of(), false, ScaleDown.NONE);
+
+  /// Copies the names.
+  public NodeMarks {
+    cordonClaims = List.copyOf(cordonClaims);
+  }
+
+  /// The annotations that keep autoscalers from removing a node.
+  ///
+  /// @param ours whether the node has the operator's record of what it added
+  /// @param added keys that the operator added and nobody has changed since
+  /// @param foreign keys that somebody else set
+  public record ScaleDown(boolean ours, List<String> added, List<String> foreign) {
+    /// A node without any.
+    public static final ScaleDown NONE = new ScaleDown(false, List.of(), List.of());
+
+    /// Copies the keys.
+    public ScaleDown {
+      added = List.copyOf(added);
+      foreign = List.copyOf(foreign);
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.server.Change;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// V-ready: `Ready=True` or `observedGeneration` first claims a generation only when the disk of
+/// every selected host has that generation's versions and config.
+final class ReadyMeansDone implements Invariant {
+  private final Function<String, Optional<Host>> hosts;
+
+  ReadyMeansDone(Function<String, Optional<Host>> hosts) {
+    this.hosts = hosts;
+  }
+
+  @Override
+  public String id() {
+    return "V-ready";
+  }
+
+  @Override
+  public void changed(Moment moment, Change<?> change, Findings findings) {
+    if (!Moment.byOperator(change)
+        || !(change.before() instanceof NodeWright before)
+        || !(change.after() instanceof NodeWright after)) {
+      return;
+    }
+    Truth truth = moment.truth();
+    NodeWrightView old = truth.views().nodeWright(before);
+    NodeWrightView view = truth.views().nodeWright(after);
+    if (!((ready(view) && !ready(old)) || (observed(view) && !observed(old)))) {
+      return;
+    }
+    for (Node node : truth.nodes().values()) {
+      if (truth.selects(view, node) && moment.knewLatest("Node", node.getMetadata().getName())) {
+        hosts
+            .apply(node.getMetadata().getName())
+            .ifPresent(host -> judge(moment, view, node, host, findings));
+      }
+    }
+  }
+
+  private void judge(Moment moment, NodeWrightView view, Node node, Host host, Findings findings) {
+    findings.judged(id());
+    for (PackageSpec spec : view.spec().packages().values()) {
+      Host.Installed found = host.installed().get(new Host.Installation(view.name(), spec.name()));
+      // A reset forgets a package without removing it, so an uninstall is judged by the record.
+      boolean done =
+          Truth.uninstallRequested(view, spec)
+              ? !moment.truth().entries(node, view.name()).containsKey(spec.ref())
+              : found != null
+                  && found.version().equals(spec.ref().version())
+                  && found.configured().equals(spec.ref().version())
+                  && (found.config().equals(spec.configMap())
+                      || configUnknown(moment.truth(), view, spec, node));
+      if (!done) {
+        findings.violated(
+            id(),
+            moment.at(),
+            "%s claims generation %d, which wants %s with %s, but %s has %s"
+                .formatted(
+                    view.name(),
+                    view.generation(),
+                    spec.ref(),
+                    spec.configMap(),
+                    node.getMetadata().getName(),
+                    found));
+      }
+    }
+  }
+
+  /// Whether the operator cannot know the host's config, because a person wrote the record.
+  static boolean configUnknown(Truth truth, NodeWrightView view, PackageSpec spec, Node node) {
+    return truth.vouched(view.name(), spec.ref(), node.getMetadata().getName());
+  }
+
+  private static boolean ready(NodeWrightView view) {
+    return view.status().conditions().stream()
+        .anyMatch(
+            each ->
+                each.type().equals("Ready")
+                    && each.holds()
+                    && each.observedGeneration() == view.generation());
+  }
+
+  private static boolean observed(NodeWrightView view) {
+    return view.status().observedGeneration() == view.generation();
+  }
+}
