@@ -130,7 +130,7 @@ class SituationsTest {
     Await.until(
         "a step runs with the old config",
         PATIENCE,
-        () -> cluster.run("explain", "hollow-7").out().contains("stage apply runs"));
+        () -> cluster.run("explain", "hollow-7").out().contains("stage apply is running"));
     nodeWright("held", "", "", "any", ", configMap: {a.conf: two}");
   }
 
@@ -159,12 +159,12 @@ class SituationsTest {
 
   static Stream<Arguments> situations() {
     return Stream.of(
-        arguments("a budget", "hollow-0", "disruption budget", "budget"),
+        arguments("a budget", "hollow-0", "disruption budget", "PodDisruptionBudget"),
         arguments(
             "a protected pod",
             "hollow-1",
-            "pkg: waits until protected pods have left: default/db-",
-            "they leave by themselves; or change podNonInterruptLabels"),
+            "pkg: waiting for protected pods to finish: default/db-",
+            "wait for them, stop them, or change podNonInterruptLabels"),
         arguments(
             "the ignore label",
             "hollow-2",
@@ -175,7 +175,7 @@ class SituationsTest {
         arguments(
             "a failing step",
             "hollow-4",
-            "is tried again; last: container pkg-apply: exit code 4",
+            "is being retried; last error: container pkg-apply: exit code 4",
             "kubectl nodewright package rerun pkg --nodewright fails --node hollow-4"),
         arguments(
             "a NodeWright before it",
@@ -190,7 +190,7 @@ class SituationsTest {
         arguments(
             "a record that cannot be read",
             "hollow-6",
-            "its record cannot be read: not JSON",
+            "its state annotation cannot be parsed: not JSON",
             "kubectl nodewright node reset hollow-6 --nodewright unread"),
         arguments(
             "a held change of config",

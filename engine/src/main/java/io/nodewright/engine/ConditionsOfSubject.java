@@ -252,7 +252,7 @@ final class ConditionsOfSubject {
           "UninstallFailed",
           true,
           "UninstallPodFailing",
-          "Uninstall fails: " + Texts.some(failing) + "; see the events of the node");
+          "Uninstall is failing: " + Texts.some(failing) + "; see the node's events");
     }
   }
 

@@ -89,10 +89,10 @@ final class ConfigGates {
       return Optional.of(new Hold("the NodeWright is being deleted", ""));
     }
     if (subject.view().paused()) {
-      return Optional.of(new Hold("the NodeWright is paused", "remove the annotation pause"));
+      return Optional.of(new Hold("the NodeWright is paused", "remove the pause annotation"));
     }
     if (subject.view().disabled()) {
-      return Optional.of(new Hold("the NodeWright is disabled", "remove the annotation disable"));
+      return Optional.of(new Hold("the NodeWright is disabled", "remove the disable annotation"));
     }
     return subject
         .holdsAll()
@@ -250,7 +250,7 @@ final class ConfigGates {
               spec,
               Reason.REFUSED,
               refused.get().object() + ": " + refused.get().message(),
-              "change the configMap; it is tried again by itself"));
+              "change the configMap; the operator retries automatically"));
     }
     return switch (step(spec)) {
       case GateStep.Idle _, GateStep.Forget _ -> Optional.empty();
@@ -261,15 +261,10 @@ final class ConfigGates {
               say(
                   spec,
                   Reason.CONFIG_CHANGE_OPENING,
-                  "nodes go back to config first: " + Texts.some(nodes),
+                  "resetting nodes to the config stage: " + Texts.some(nodes),
                   ""));
       case GateStep.Open _, GateStep.Remember _, GateStep.Deliver _ ->
-          Optional.of(
-              say(
-                  spec,
-                  Reason.CONFIG_CHANGE_OPENING,
-                  "its changed configMap is being delivered",
-                  ""));
+          Optional.of(say(spec, Reason.CONFIG_CHANGE_OPENING, "applying a configMap change", ""));
     };
   }
 

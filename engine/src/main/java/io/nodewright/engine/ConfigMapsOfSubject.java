@@ -87,7 +87,7 @@ final class ConfigMapsOfSubject {
                 true,
                 "Config",
                 "ConfigNotKnown",
-                "Package [%s]: node(s) %s have it from before its ConfigMap was gone, with a config that is not known; run `package rerun %s --stage config` if it may be another one"
+                "Package [%s]: node(s) %s were configured from a ConfigMap that no longer exists; run `package rerun %s --stage config` if their config may differ"
                     .formatted(spec.ref().shown(), Texts.some(nodes), spec.name())));
   }
 

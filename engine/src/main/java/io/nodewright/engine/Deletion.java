@@ -31,20 +31,22 @@ final class Deletion {
       return Optional.of(
           new DeletionHold(
               "MalformedNodeState",
-              "the record of node(s) %s cannot be read; repair or remove annotation nodeState_%s there"
+              "the state of node(s) %s cannot be read; repair or remove annotation nodeState_%s there"
                   .formatted(Texts.some(unreadable), subject.name())));
     }
     if (uninstallWork() && subject.view().paused()) { // 02-LF3
       return Optional.of(
           new DeletionHold(
               "PausedWithPendingUninstall",
-              "packages have to be uninstalled, but the NodeWright is paused; remove the annotation pause"));
+              "packages have to be uninstalled, but the NodeWright is paused; remove the pause"
+                  + " annotation"));
     }
     if (uninstallWork() && subject.view().disabled()) { // 02-LF4
       return Optional.of(
           new DeletionHold(
               "DisabledWithPendingUninstall",
-              "packages have to be uninstalled, but the NodeWright is disabled; remove the annotation disable"));
+              "packages have to be uninstalled, but the NodeWright is disabled; remove the"
+                  + " disable annotation"));
     }
     return Optional.empty();
   }

@@ -50,7 +50,7 @@ final class Departures {
     List<Action> actions = new ArrayList<>();
     jobs.stream()
         .filter(job -> job.key().nodeWright().equals(subject.name()) && !job.deleting())
-        .forEach(job -> actions.add(new Action.DeleteJob(job, "its node is gone")));
+        .forEach(job -> actions.add(new Action.DeleteJob(job, "its node was deleted")));
     if (actions.isEmpty() || subject.seen().busyNodes().containsKey(node)) {
       return Optional.empty();
     }
@@ -98,7 +98,9 @@ final class Departures {
         .filter(job -> job.unfinished() && job.suspended() && !job.deleting())
         .filter(resumption::waitsForQuiet)
         .forEach(
-            job -> work.first(new Action.DeleteJob(job, "its node left while it was suspended")));
+            job ->
+                work.first(
+                    new Action.DeleteJob(job, "its node was deselected while it was suspended")));
   }
 
   /// Lets a node go for good: unfinished Jobs, keys and conditions of the NodeWright (LF6, LF7).
@@ -136,7 +138,7 @@ final class Departures {
                     node.name(),
                     "",
                     Verdict.Reason.WAITS_FOR_JOB_TO_GO,
-                    "is let go once " + job.shown() + " is gone",
+                    "will be released once " + job.shown() + " is gone",
                     job.since(),
                     job.release()));
   }

@@ -69,8 +69,9 @@ record EarlierInterrupt(JobFacts job, boolean failed) {
   /// The same, for people.
   String message() {
     return failed
-        ? "waits until the failed interrupt of %s is cleared".formatted(job.key().ref().shown())
-        : "waits until %s of an earlier interrupt is gone".formatted(new JobInTheWay(job).shown());
+        ? "waiting until the failed interrupt of %s is cleared".formatted(job.key().ref().shown())
+        : "waiting until %s of an earlier interrupt is gone"
+            .formatted(new JobInTheWay(job).shown());
   }
 
   /// Since when it is there.

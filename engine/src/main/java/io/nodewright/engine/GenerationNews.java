@@ -51,7 +51,7 @@ final class GenerationNews {
               "Apply",
               "UninstallVersionChanged",
               spec,
-              "its uninstall is asked for, but node(s) %s have another version of it; see their verdicts"
+              "uninstall is requested, but node(s) %s have another version of it; see kubectl nodewright explain"
                   .formatted(Texts.some(superseded))));
     } else if (scope.alike().values().stream().noneMatch(node -> recorded(node, spec.ref()))) {
       events.add( // 02 §4.10
@@ -60,8 +60,8 @@ final class GenerationNews {
               "Apply",
               "UninstallNothingRecorded",
               spec,
-              "its uninstall is asked for, but no node has a record of it; it is not installed while"
-                  + " uninstall.apply is true"));
+              "uninstall is requested, but no node has a record of it; it is not installed"
+                  + " while uninstall.apply is true"));
     }
   }
 

@@ -26,7 +26,7 @@ final class InterruptReview {
 
   /// Why a Job counts as failed that is about to fail and cannot end.
   static final String NEVER_BACK_CAUSE =
-      "its time is over and its Pod does not go, since the node does not answer";
+      "its deadline passed and its pod cannot terminate because the node is unreachable";
 
   private final NodeCase node;
   private final NodeWork work;
@@ -58,7 +58,7 @@ final class InterruptReview {
                     node.name(),
                     restarts,
                     job.restartAllowance(),
-                    cause.isEmpty() ? "" : "; last: " + cause)); // IE4
+                    cause.isEmpty() ? "" : "; last error: " + cause)); // IE4
       }
     }
   }

@@ -78,7 +78,7 @@ final class InterruptStarts {
           say(
               ready,
               Reason.WAITS_FOR_INTERRUPT,
-              "is ready for its interrupt and waits for " + PackageVerdicts.shown(stragglers),
+              "ready for its interrupt, waiting for " + PackageVerdicts.shown(stragglers),
               PackageVerdicts.unknown(),
               "");
       case InterruptGroup.Ready group -> consider(lane, group);
@@ -107,7 +107,7 @@ final class InterruptStarts {
       say(
           group.covers(),
           Reason.WAITS_FOR_WRITE,
-          "its last result is being recorded",
+          "recording the last stage's result",
           PackageVerdicts.unknown(),
           "");
       return;
@@ -116,7 +116,7 @@ final class InterruptStarts {
       say(
           group.covers(),
           Reason.CONFIG_CHANGE_OPENING,
-          "a changed configMap is being delivered",
+          "applying a configMap change",
           PackageVerdicts.unknown(),
           "");
       return;
@@ -149,7 +149,7 @@ final class InterruptStarts {
       return say(
           job.covers(),
           Reason.WAITS_FOR_INTERRUPT,
-          "is ready for its interrupt and waits until " + other.shown() + " has ended",
+          "ready for its interrupt, waiting until " + other.shown() + " has ended",
           other.since(),
           other.release());
     }
@@ -164,9 +164,7 @@ final class InterruptStarts {
     }
     EarlierInterrupt earlier = found.get();
     if (earlier.mayGo()) {
-      work.then(
-          new Action.DeleteJob(
-              earlier.job(), "an interrupt is to run that it must not be taken for"));
+      work.then(new Action.DeleteJob(earlier.job(), "it is being replaced by a new interrupt Job"));
     }
     return say(
         job.covers(), earlier.reason(), earlier.message(), earlier.since(), earlier.release());
@@ -181,7 +179,7 @@ final class InterruptStarts {
             refusal.kind() == Refusal.Kind.NAME_TAKEN ? Reason.NAME_TAKEN : Reason.REFUSED,
             refusal.object() + ": " + refusal.message(),
             new Since.At(refusal.since()),
-            "remove what the message names; it is tried again by itself");
+            "fix the reported error; the operator retries automatically");
   }
 
   private void start(InterruptJob job) {
@@ -200,7 +198,7 @@ final class InterruptStarts {
     say(
         job.covers(),
         Reason.STARTING,
-        "interrupt %s for %s starts".formatted(job.interrupt().shown(), names(job.covers())),
+        "interrupt %s for %s is starting".formatted(job.interrupt().shown(), names(job.covers())),
         PackageVerdicts.unknown(),
         "");
   }
@@ -244,7 +242,7 @@ final class InterruptStarts {
     say(
         job.covers(),
         Reason.WAITS_FOR_WRITE,
-        "its reboot is done already and is being recorded",
+        "recording a completed reboot",
         PackageVerdicts.unknown(),
         "");
   }

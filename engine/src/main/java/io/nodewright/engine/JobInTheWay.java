@@ -18,7 +18,7 @@ final class JobInTheWay {
   /// The thing that is waited for, by its name.
   String shown() {
     return job.phase() instanceof JobPhase.Lost
-        ? "Pod %s, whose Job was taken away,".formatted(job.name())
+        ? "Pod %s, whose Job was deleted,".formatted(job.name())
         : "Job " + job.name();
   }
 
@@ -33,11 +33,11 @@ final class JobInTheWay {
     Optional<String> stuck =
         job.attempts().stream().filter(Attempt::deleting).map(Attempt::pod).findFirst();
     if (job.deleting() && stuck.isPresent()) {
-      return "Pod %s ends with its node; if that never comes back, delete the Node"
+      return "Pod %s cannot terminate while its node is down; if the node will not return, delete the Node"
           .formatted(stuck.get());
     }
     return job.phase() instanceof JobPhase.Lost
-        ? "it ends by itself; or delete Pod " + job.name()
+        ? "wait for it to finish, or delete Pod " + job.name()
         : "";
   }
 }

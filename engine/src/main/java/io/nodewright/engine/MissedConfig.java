@@ -34,7 +34,7 @@ final class MissedConfig {
                 true,
                 "Config",
                 "ConfigMissed",
-                "Package [%s]: node(s) %s are not selected and keep the configMap that they have; run `package rerun %s --stage config` for them when they are selected again"
+                "Package [%s]: node(s) %s are not selected and keep their previous config; run `package rerun %s --stage config` for them when they are selected again"
                     .formatted(spec.ref().shown(), Texts.some(nodes), spec.name())));
   }
 

@@ -19,7 +19,7 @@ final class NodeHold {
       return hold(
           node,
           Reason.STATE_UNREADABLE,
-          "its record cannot be read: " + node.unreadable().get(),
+          "its state annotation cannot be parsed: " + node.unreadable().get(),
           "repair or remove the annotation nodeState_" + subject.name() + " on the node");
     }
     Optional<Verdict> tainted = TaintWork.hold(node);
@@ -27,14 +27,14 @@ final class NodeHold {
       return tainted;
     }
     if (node.reboot().due()) {
-      return hold(node, Reason.REBOOTED, "the node was rebooted; its record is reset", "");
+      return hold(node, Reason.REBOOTED, "the node was rebooted; its state is being reset", "");
     }
     if (subject.view().paused()) {
-      return hold(node, Reason.PAUSED, "the NodeWright is paused", "remove the annotation pause");
+      return hold(node, Reason.PAUSED, "the NodeWright is paused", "remove the pause annotation");
     }
     if (subject.view().disabled()) {
       return hold(
-          node, Reason.DISABLED, "the NodeWright is disabled", "remove the annotation disable");
+          node, Reason.DISABLED, "the NodeWright is disabled", "remove the disable annotation");
     }
     if (place.deletionHold().isPresent()) {
       return hold(node, Reason.BEING_DELETED, place.deletionHold().get(), "");
@@ -43,7 +43,7 @@ final class NodeHold {
       return hold(node, Reason.SPEC_UNUSABLE, subject.holdsAll().get(), "correct the spec");
     }
     if (node.ignored()) {
-      return hold(node, Reason.IGNORED, "the node has the ignore label", "remove the label ignore");
+      return hold(node, Reason.IGNORED, "the node has the ignore label", "remove the ignore label");
     }
     if (!node.untolerated().isEmpty()) {
       return hold(
@@ -71,7 +71,7 @@ final class NodeHold {
           node,
           Reason.POLICY_MISSING,
           "DeploymentPolicy \"" + subject.view().spec().deploymentPolicy() + "\" not found",
-          "create it, or name another");
+          "create the policy, or change spec.deploymentPolicy");
     }
     return place.running() ? Optional.empty() : notRunning(node, place);
   }
@@ -85,7 +85,7 @@ final class NodeHold {
     return hold(
         node,
         Reason.WAITS_FOR_BATCH,
-        place.admittedNow() ? "is picked for this batch" : "waits for its batch",
+        place.admittedNow() ? "admitted to the current batch" : "waiting for its batch",
         "");
   }
 

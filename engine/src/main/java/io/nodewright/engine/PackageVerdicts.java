@@ -42,20 +42,20 @@ final class PackageVerdicts {
           Reason.RETRYING,
           evidence.stuck() && record.restarts() == 0
               ? "stage %s cannot start: %s".formatted(record.stage().word(), evidence.cause())
-              : "stage %s %s and is tried again%s"
+              : "stage %s %s and is being retried%s"
                   .formatted(
                       record.stage().word(),
                       record.restarts() == 0
                           ? "could not start"
                           : "failed %d time(s)".formatted(record.restarts()),
-                      evidence.cause().isEmpty() ? "" : "; last: " + evidence.cause()),
+                      evidence.cause().isEmpty() ? "" : "; last error: " + evidence.cause()),
           new Since.At(since),
           "");
     } else {
       say(
           spec,
           job.suspended() ? Reason.PAUSED : Reason.RUNNING,
-          "stage " + record.stage().word() + (job.suspended() ? " is suspended" : " runs"),
+          "stage " + record.stage().word() + (job.suspended() ? " is suspended" : " is running"),
           new Since.At(since),
           "");
     }
@@ -66,11 +66,11 @@ final class PackageVerdicts {
     say(
         spec,
         Reason.TIMED_OUT,
-        "stage %s failed for good after %d attempt(s)%s"
+        "stage %s failed permanently after %d attempt(s)%s"
             .formatted(
                 record.stage().word(),
                 Math.max(1, record.restarts()),
-                cause.isEmpty() ? "" : "; last: " + cause),
+                cause.isEmpty() ? "" : "; last error: " + cause),
         failed.map(job -> (Since) new Since.At(job.created())).orElse(unknown()),
         failed
             .map(job -> releaseOf(job) + (neverBack(job) ? "" : " or change the package"))
@@ -134,7 +134,7 @@ final class PackageVerdicts {
     if (covering.filter(JobFacts::deleting).isPresent()) {
       waitsToGo(spec, covering.get());
     } else if (covering.isEmpty()) {
-      say(spec, Reason.WAITS_FOR_INTERRUPT, "waits for its interrupt", unknown(), "");
+      say(spec, Reason.WAITS_FOR_INTERRUPT, "waiting for its interrupt", unknown(), "");
     } else if (covering.get().key().ref().equals(record.ref())) {
       interrupt(spec, record, covering.get());
     } else {
@@ -155,15 +155,15 @@ final class PackageVerdicts {
             .formatted(
                 host,
                 job.name(),
-                failed ? ", which failed for good" : "",
-                cause.isEmpty() ? "" : "; last: " + cause),
+                failed ? ", which failed permanently" : "",
+                cause.isEmpty() ? "" : "; last error: " + cause),
         new Since.At(job.created()),
         failed ? releaseOf(job) : "");
   }
 
   private String releaseOf(JobFacts job) {
     return neverBack(job)
-        ? "bring the node back, or delete it from the cluster when it is gone for good"
+        ? "recover the node, or delete the Node if it will not return"
         : "fix the cause, then delete Job " + job.name();
   }
 
@@ -182,7 +182,7 @@ final class PackageVerdicts {
       say(
           spec,
           job.suspended() ? Reason.PAUSED : Reason.RUNNING,
-          "interrupt " + word + (job.suspended() ? " is suspended" : " runs"),
+          "interrupt " + word + (job.suspended() ? " is suspended" : " is running"),
           new Since.At(job.created()),
           "");
     }
@@ -195,8 +195,8 @@ final class PackageVerdicts {
       return "interrupt %s cannot start: %s".formatted(word, pod.cause());
     }
     String cause = pod.stuck() ? pod.cause() : InterruptEvidence.of(job).cause();
-    return "interrupt %s failed, was started again %d time(s)%s"
-        .formatted(word, record.restarts(), cause.isEmpty() ? "" : "; last: " + cause);
+    return "interrupt %s failed and was restarted %d time(s)%s"
+        .formatted(word, record.restarts(), cause.isEmpty() ? "" : "; last error: " + cause);
   }
 
   /// A Job that a pause suspended waits for more than the end of the pause.
@@ -218,7 +218,7 @@ final class PackageVerdicts {
     return say(
         spec,
         Reason.WAITS_FOR_INTERRUPT,
-        "is suspended and goes on once " + inTheWay.shown() + " has ended",
+        "suspended; resumes once " + inTheWay.shown() + " has ended",
         inTheWay.since(),
         inTheWay.release());
   }
@@ -229,7 +229,7 @@ final class PackageVerdicts {
     return say(
         spec,
         Reason.WAITS_FOR_JOB_TO_GO,
-        "waits until " + inTheWay.shown() + " is gone",
+        "waiting until " + inTheWay.shown() + " is gone",
         inTheWay.since(),
         inTheWay.release());
   }

@@ -195,8 +195,8 @@ final class RolloutOfSubject {
 
   /// What a person does about it: nothing else lets a stopped rollout go on (05 §7.3, §9).
   private String wayOn() {
-    return "it goes on after %skubectl nodewright deployment-policy reset %s"
-        .formatted(resets() ? "another package version or " : "", subject.name());
+    return "it resumes after %skubectl nodewright deployment-policy reset %s"
+        .formatted(resets() ? "a package version change or " : "", subject.name());
   }
 
   private int erroring(String compartment, ByName<NodePlan> plans) {

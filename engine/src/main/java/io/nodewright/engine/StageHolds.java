@@ -63,7 +63,7 @@ final class StageHolds {
       return verdicts.say(
           spec,
           Reason.WAITS_FOR_WRITE,
-          "its last result is being recorded",
+          "recording the last stage's result",
           PackageVerdicts.unknown(),
           "");
     }
@@ -94,7 +94,7 @@ final class StageHolds {
             verdicts.say(
                 spec,
                 Reason.CONFIG_CHANGE_OPENING,
-                "its changed configMap is being delivered",
+                "applying a configMap change",
                 PackageVerdicts.unknown(),
                 ""));
   }
@@ -115,7 +115,7 @@ final class StageHolds {
           && verdicts.say(
               spec,
               Reason.WAITS_FOR_DEPENDENCY,
-              "waits until " + PackageVerdicts.shown(dependents) + " is uninstalled",
+              "waiting until " + PackageVerdicts.shown(dependents) + " is uninstalled",
               PackageVerdicts.unknown(),
               "");
     }
@@ -147,7 +147,7 @@ final class StageHolds {
         && verdicts.say(
             spec,
             Reason.WAITS_FOR_DEPENDENCY,
-            "waits for " + PackageVerdicts.shown(waiting) + " on this node",
+            "waiting for " + PackageVerdicts.shown(waiting) + " on this node",
             PackageVerdicts.unknown(),
             "");
   }
@@ -160,9 +160,10 @@ final class StageHolds {
         && verdicts.say(
             spec,
             Reason.RECORD_TOO_LARGE,
-            "the records on the node would be %d characters too large".formatted(excess),
+            "the node's state annotations would be %d characters too large".formatted(excess),
             PackageVerdicts.unknown(),
-            "reset records of packages that are gone from the spec, or use fewer packages");
+            "clear packages that are no longer in the spec with kubectl nodewright reset"
+                + " --package, or use fewer packages");
   }
 
   /// While an interrupt runs on the node, of whatever NodeWright, or is about to, no stage begins
@@ -174,7 +175,7 @@ final class StageHolds {
         return verdicts.say(
             spec,
             Reason.WAITS_FOR_INTERRUPT,
-            "waits until interrupt " + interrupt.shown() + " has ended",
+            "waiting until interrupt " + interrupt.shown() + " has ended",
             interrupt.since(),
             interrupt.release());
       }
@@ -183,7 +184,7 @@ final class StageHolds {
         && verdicts.say(
             spec,
             Reason.WAITS_FOR_INTERRUPT,
-            "waits for an interrupt that is ready on this node",
+            "waiting for an interrupt that is ready on this node",
             PackageVerdicts.unknown(),
             "");
   }
@@ -214,7 +215,7 @@ final class StageHolds {
       return verdicts.say(
           spec,
           Reason.WAITS_FOR_CONFIG_MAP,
-          "waits for its ConfigMap",
+          "waiting for its ConfigMap",
           PackageVerdicts.unknown(),
           "");
     }
@@ -226,7 +227,7 @@ final class StageHolds {
           refusal.kind() == Refusal.Kind.NAME_TAKEN ? Reason.NAME_TAKEN : Reason.REFUSED,
           refusal.object() + ": " + refusal.message(),
           new Since.At(refusal.since()),
-          "remove what the message names; it is tried again by itself");
+          "fix the reported error; the operator retries automatically");
     }
     return false;
   }
@@ -266,7 +267,7 @@ final class StageHolds {
         && verdicts.say(
             spec,
             Reason.WAITS_FOR_SERIAL_TURN,
-            "serial: another package is at work on this node",
+            "serial: another package is running on this node",
             PackageVerdicts.unknown(),
             "");
   }

@@ -150,7 +150,7 @@ final class StageStarts {
       if (remove(spec, record)) {
         String action = "UninstallInterruptDropped";
         String note =
-            "Package [%s] on node [%s]: its interrupt left the spec before it ran"
+            "Package [%s] on node [%s]: its interrupt was removed from the spec before it ran"
                 .formatted(spec.ref().shown(), node.name());
         work.then(node.event(true, "Apply", action, note));
         work.then(node.eventOnNodeWright(true, "Apply", action, note));
@@ -184,7 +184,7 @@ final class StageStarts {
       work.put(record); // stored before the Job is created (LW3)
     }
     if (earlier.isPresent()) {
-      work.then(new Action.DeleteJob(earlier.get(), "its stage is to run again"));
+      work.then(new Action.DeleteJob(earlier.get(), "its stage must run again"));
       verdicts.say(
           spec,
           Reason.WAITS_FOR_JOB_TO_GO,
@@ -212,7 +212,7 @@ final class StageStarts {
     verdicts.say(
         spec,
         Reason.STARTING,
-        "stage " + record.stage().word() + " starts",
+        "stage " + record.stage().word() + " is starting",
         PackageVerdicts.unknown(),
         "");
   }
@@ -246,7 +246,7 @@ final class StageStarts {
       verdicts.say(
           spec,
           Reason.WAITS_FOR_JOB_TO_GO,
-          "the cancelled uninstall is being ended",
+          "stopping the cancelled uninstall",
           PackageVerdicts.unknown(),
           "");
       return;

@@ -74,7 +74,7 @@ final class StuckPods {
     tellBoth(
         POD_REJECTED,
         note(
-            "Job %s has had no Pod for %d s; the API server may refuse its Pods: see the events of"
+            "Job %s has had no Pod for %d s; the API server may be rejecting its pods: see the events of"
                     .formatted(
                         job.name(),
                         Duration.between(job.activeSince(), node.subject().now()).toSeconds())

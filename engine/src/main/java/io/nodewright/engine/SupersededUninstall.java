@@ -36,12 +36,12 @@ record SupersededUninstall(PackageRecord recorded) {
     }
     if (!recorded.inUninstallCycle()) {
       return shown
-          + " stays installed: its definition is gone from the spec, so that it cannot be"
+          + " stays installed: that version is no longer in the spec, so it cannot be"
           + " uninstalled";
     }
     return recorded.state() == StageState.ERRORING
-        ? "the uninstall of " + shown + " failed, and its definition is gone from the spec"
-        : "the uninstall of " + shown + " was begun, and its definition is gone from the spec";
+        ? "the uninstall of " + shown + " failed, and that version is no longer in the spec"
+        : "the uninstall of " + shown + " was started, and that version is no longer in the spec";
   }
 
   /// What would release it, for people.

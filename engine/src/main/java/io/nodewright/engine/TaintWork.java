@@ -33,7 +33,11 @@ final class TaintWork {
         NodeCase node = new NodeCase(subject, view);
         NodeWork work = new NodeWork(node);
         work.say(
-            "", Reason.WAITS_FOR_TAINT, "is new and gets its taint first", new Since.Unknown(), "");
+            "",
+            Reason.WAITS_FOR_TAINT,
+            "new node; adding the runtime-required taint",
+            new Since.Unknown(),
+            "");
         verdicts.addAll(work.verdicts());
         if (forWhom.getFirst().equals(subject.name()) && !node.busy()) {
           apply(node, work);
@@ -67,7 +71,7 @@ final class TaintWork {
                 node.name(),
                 "",
                 Reason.WAITS_FOR_TAINT,
-                "the node was rebooted and gets its taint for %s first"
+                "the node was rebooted; adding the runtime-required taint for %s"
                     .formatted(String.join(", ", forWhom)),
                 new Since.Unknown(),
                 ""))

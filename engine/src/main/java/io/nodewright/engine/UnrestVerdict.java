@@ -35,21 +35,24 @@ final class UnrestVerdict {
     return switch (step) {
       case QuietStep.Cordons _ ->
           verdict(
-              Reason.WAITS_FOR_CORDON, "waits until the node is cordoned", new Since.Unknown(), "");
+              Reason.WAITS_FOR_CORDON,
+              "waiting until the node is cordoned",
+              new Since.Unknown(),
+              "");
       case QuietStep.Unseen _ ->
           verdict(
               Reason.WAITS_FOR_PODS_TO_BE_SEEN,
-              "waits until the pods of the node are known",
+              "waiting for the node's pods to be listed",
               new Since.Unknown(),
               "");
       case QuietStep.Held(var by) ->
           verdict(
               Reason.WAITS_FOR_PROTECTED_PODS,
-              "waits until protected pods have left: " + DrainTexts.pods(by),
+              "waiting for protected pods to finish: " + DrainTexts.pods(by),
               new Since.Unknown(),
-              "they leave by themselves; or change podNonInterruptLabels");
+              "wait for them, stop them, or change podNonInterruptLabels");
       case QuietStep.Drains(DrainStep drain) -> why(drain);
-      case QuietStep.Quiet _ -> throw new IllegalStateException("the node is quiet");
+      case QuietStep.Quiet _ -> throw new IllegalStateException("the node is cordoned and drained");
     };
   }
 
@@ -73,7 +76,7 @@ final class UnrestVerdict {
       case DrainStep.Pauses(var since, var by, var until) ->
           verdict(
               Reason.DRAIN_BLOCKED,
-              "the drain is refused: %s; tried again at %s"
+              "eviction was denied: %s; retrying at %s"
                   .formatted(DrainTexts.blockers(by), DrainStart.of(until)),
               new Since.At(since),
               remedy(by));
@@ -86,14 +89,14 @@ final class UnrestVerdict {
                       DrainTexts.pods(remaining),
                       by.isEmpty() ? "" : "; " + DrainTexts.blockers(by)),
               new Since.At(since),
-              "remove what is left; the drain goes on by itself");
+              "remove the remaining pods; the node then continues automatically");
       case DrainStep.Drained _ -> throw new IllegalStateException("the node is drained");
     };
   }
 
   private static String remedy(List<DrainBlocker> by) {
     return switch (by.getFirst().reason()) {
-      case POD_DISRUPTION_BUDGET -> "give the budget room, or the workload another replica";
+      case POD_DISRUPTION_BUDGET -> "relax the PodDisruptionBudget, or add a replica";
       case EVICTION_FAILED -> "fix the cause of the error, or delete the pod";
       case POD_RECREATED ->
           "remove nodeName from the workload, scale it down, or let it tolerate node.kubernetes.io/unschedulable";
@@ -104,7 +107,7 @@ final class UnrestVerdict {
   private Verdict draining(Instant since, Stream<List<PodRef>> pods) {
     return verdict(
         Reason.DRAINING,
-        "the node is being drained of " + DrainTexts.pods(pods.flatMap(List::stream).toList()),
+        "draining " + DrainTexts.pods(pods.flatMap(List::stream).toList()),
         new Since.At(since),
         "");
   }

@@ -168,7 +168,7 @@ class ConfigGateTest {
               assertEquals(1, events(fleet, "ConfigHeld").size());
               assertEquals(
                   "Package [p:1.0.0]: changed configMap keys [a] are held back: the package is not"
-                      + " done on n2",
+                      + " complete on n2",
                   events(fleet, "ConfigHeld").getFirst());
               fleet.settle();
               assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
@@ -475,9 +475,8 @@ class ConfigGateTest {
               fleet.edit("nw", nw("2")).pass("nw");
               assertEquals(
                   List.of(
-                      "Package [p:1.0.0]: node(s) n1, n2 have it from before its ConfigMap was gone,"
-                          + " with a config that is not known; run `package rerun p --stage config`"
-                          + " if it may be another one"),
+                      "Package [p:1.0.0]: node(s) n1, n2 were configured from a ConfigMap that no"
+                          + " longer exists; run `package rerun p --stage config` if their config may differ"),
                   events(fleet, "ConfigNotKnown"));
               fleet.settle();
               assertEquals(List.of(), fleet.nodesAtWork());
@@ -492,9 +491,8 @@ class ConfigGateTest {
               fleet.pass("nw");
               assertEquals(
                   List.of(
-                      "Package [p:1.0.0]: node(s) n1 have it from before its ConfigMap was gone,"
-                          + " with a config that is not known; run `package rerun p --stage config`"
-                          + " if it may be another one"),
+                      "Package [p:1.0.0]: node(s) n1 were configured from a ConfigMap that no longer"
+                          + " exists; run `package rerun p --stage config` if their config may differ"),
                   events(fleet, "ConfigNotKnown"));
               fleet.settle().pass("nw");
               assertEquals(List.of(), events(fleet, "ConfigNotKnown"));
@@ -572,9 +570,8 @@ class ConfigGateTest {
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
               assertEquals(
                   List.of(
-                      "Package [p:1.0.0]: node(s) n1 are not selected and keep the configMap that they"
-                          + " have; run `package rerun p --stage config` for them when they are"
-                          + " selected again"),
+                      "Package [p:1.0.0]: node(s) n1 are not selected and keep their previous config;"
+                          + " run `package rerun p --stage config` for them when they are selected again"),
                   told);
               fleet.relabel("n1", "zone", "east").settle();
               assertEquals("config/complete", fleet.at("n1", "nw", P));

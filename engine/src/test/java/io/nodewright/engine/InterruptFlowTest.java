@@ -362,9 +362,9 @@ class InterruptFlowTest {
               assertEquals(
                   List.of(
                       "Node: [nw] interrupt Job nw-interrupt-service-n1 on node n1 ended after 3"
-                          + " restarts (allowance 3); last: Unit gone.service not found",
+                          + " restarts (allowance 3); last error: Unit gone.service not found",
                       "NodeWright: [nw] interrupt Job nw-interrupt-service-n1 on node n1 ended after 3"
-                          + " restarts (allowance 3); last: Unit gone.service not found"),
+                          + " restarts (allowance 3); last error: Unit gone.service not found"),
                   fleet.events("RestartLimitExceeded"));
               fleet.settle();
               assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
@@ -415,17 +415,17 @@ class InterruptFlowTest {
               fleet.pass("nw");
               String told =
                   "[nw] interrupt Job nw-interrupt-reboot-n1 for packages a on node n1 counts as"
-                      + " failed: its time is over and its Pod does not go, since the node does not"
-                      + " answer";
+                      + " failed: its deadline passed and its pod cannot terminate because the node is"
+                      + " unreachable";
               assertEquals(
                   List.of("Node: " + told, "NodeWright: " + told), fleet.events("NodeNeverBack"));
               fleet.settle();
               assertEquals(List.of(), fleet.events("NodeNeverBack"));
               assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
               assertEquals(Status.ERRORING, fleet.status("n1", "nw"));
-              assertTrue(fleet.message("n1", "a").contains("the node does not answer"));
+              assertTrue(fleet.message("n1", "a").contains("the node is unreachable"));
               assertEquals(
-                  "bring the node back, or delete it from the cluster when it is gone for good",
+                  "recover the node, or delete the Node if it will not return",
                   fleet.verdictOf("n1", "a").orElseThrow().release());
             }),
         row(
@@ -459,8 +459,8 @@ class InterruptFlowTest {
               assertEquals("interrupt/skipped", fleet.at("n1", "nw", B));
               Verdict verdict = fleet.verdictOf("n1", "b").orElseThrow();
               assertEquals(
-                  "shares the interrupt of a:1.0.0, Job nw-interrupt-service-n1, which failed for"
-                      + " good; last: Unit x not found",
+                  "shares the interrupt of a:1.0.0, Job nw-interrupt-service-n1, which failed"
+                      + " permanently; last error: Unit x not found",
                   verdict.message());
               assertEquals(
                   "fix the cause, then delete Job nw-interrupt-service-n1", verdict.release());
@@ -525,7 +525,7 @@ class InterruptFlowTest {
               fleet.interruptPod("n1", "a", 1, BACK_OFF, "no").settle();
               fleet.interruptPod("n1", "a", 0, notStarted("ImagePullBackOff"), "").pass("nw");
               assertEquals(
-                  "interrupt service failed, was started again 1 time(s); last: container"
+                  "interrupt service failed and was restarted 1 time(s); last error: container"
                       + " interrupt, image example/agent:7.0.0: ImagePullBackOff: not found",
                   fleet.message("n1", "a"));
             }),
@@ -817,7 +817,8 @@ class InterruptFlowTest {
                   "nw", aNodeWright("nw").with(aPackage("a", "1.0.0").uninstall(true, true)));
               fleet.settleUntil(() -> fleet.at("n1", "nw", A).equals("none"));
               String note =
-                  "Package [a:1.0.0] on node [n1]: its interrupt left the spec before it ran";
+                  "Package [a:1.0.0] on node [n1]: its interrupt was removed from the spec before"
+                      + " it ran";
               assertEquals(
                   List.of("Node: " + note, "NodeWright: " + note),
                   fleet.events("UninstallInterruptDropped"));

@@ -457,7 +457,7 @@ class JobRulesTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("WAITS_FOR_JOB_TO_GO", fleet.verdict("n1", "p"));
               assertEquals(
-                  "waits until Pod %s-x, whose Job was taken away, is gone".formatted(name),
+                  "waiting until Pod %s-x, whose Job was deleted, is gone".formatted(name),
                   fleet.message("n1", "p"));
               fleet.deletionsEnd().settle();
               assertEquals(List.of(name), fleet.jobNames());
@@ -487,7 +487,7 @@ class JobRulesTest {
               String name = fleet.jobNames().getFirst();
               fleet.loseJob("n1", "p").delete("nw").settle();
               assertEquals(
-                  "is let go once Pod %s-x, whose Job was taken away, is gone".formatted(name),
+                  "will be released once Pod %s-x, whose Job was deleted, is gone".formatted(name),
                   fleet.message("n1", ""));
               assertTrue(fleet.exists("nw"));
               fleet.deletionsEnd().settle();

@@ -112,8 +112,9 @@ class PolicyRulesTest {
             () -> {
               TestFleet fleet = stopped();
               assertEquals(
-                  "compartment __default__ stopped after 1 consecutive failed batches (1/20 nodes failed); it goes on"
-                      + " after another package version or kubectl nodewright deployment-policy reset nw",
+                  "compartment __default__ stopped after 1 consecutive failed batches (1/20 nodes"
+                      + " failed); it resumes after a package version change or kubectl nodewright"
+                      + " deployment-policy reset nw",
                   stop(fleet).orElseThrow().message());
               assertEquals("FailureThreshold", stop(fleet).orElseThrow().reason());
               assertEquals(Status.ERRORING, fleet.published("nw").status());

@@ -20,12 +20,12 @@ public final class ConfigBounds {
     long bytes = 0;
     for (Map.Entry<String, String> entry : data.entrySet()) {
       if (!legal(entry.getKey())) {
-        return Optional.of("configMap key \"" + entry.getKey() + "\" is no legal ConfigMap key");
+        return Optional.of("configMap key \"" + entry.getKey() + "\" is not a valid ConfigMap key");
       }
       bytes += bytes(entry.getValue());
     }
     return bytes > MOST_BYTES
-        ? Optional.of("configMap has %d bytes, at most %d go".formatted(bytes, MOST_BYTES))
+        ? Optional.of("configMap has %d bytes; the limit is %d".formatted(bytes, MOST_BYTES))
         : Optional.empty();
   }
 

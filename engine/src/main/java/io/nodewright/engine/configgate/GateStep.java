@@ -97,8 +97,8 @@ public sealed interface GateStep {
       return held(
           facts,
           GateNode::unreadable,
-          "the record cannot be read on",
-          "repair or remove the record there");
+          "the node state cannot be parsed on",
+          "repair or remove the nodeState annotation there");
     }
     return facts.open() ? opened(facts) : closed(facts);
   }
@@ -112,7 +112,7 @@ public sealed interface GateStep {
         : held(
             facts,
             node -> !node.done() || node.atWork(),
-            "the package is not done on",
+            "the package is not complete on",
             ""); // 02-LC5
   }
 

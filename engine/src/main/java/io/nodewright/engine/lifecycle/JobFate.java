@@ -94,7 +94,7 @@ public sealed interface JobFate {
           ? new Reopen("the spec of the package has changed since it failed")
           : new Keep();
     }
-    return new Delete("its stage is to run again");
+    return new Delete("its stage must run again");
   }
 
   /// Of an interrupt Job only the agent is compared, never what it runs (03 §11.2, I67).

@@ -111,7 +111,7 @@ public final class OrderGate {
   private static Closed behindUnseen(Earlier other) {
     return new Closed(
         other.name(),
-        "NodeWright %s (sequencing: all) has node %s, which is not seen now"
+        "NodeWright %s (sequencing: all) has node %s, which is missing from the node list"
             .formatted(other.name(), other.notSeen()));
   }
 

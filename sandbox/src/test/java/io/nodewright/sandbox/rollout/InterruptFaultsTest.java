@@ -96,8 +96,8 @@ class InterruptFaultsTest {
     cluster.awaitNode("gone", "node-2", Status.ERRORING);
 
     inTime("gone", "node-2", STAGE_TIMEOUT.plus(FAILURE_TARGET));
-    verdict("gone", "node-2", "the node does not answer");
-    told("gone", "node-2", "the node does not answer");
+    verdict("gone", "node-2", "the node is unreachable");
+    told("gone", "node-2", "the node is unreachable");
     keepsItsSlotUntilIgnored("gone", "node-2", "node-4");
   }
 
@@ -130,7 +130,7 @@ class InterruptFaultsTest {
                     .filter(verdict -> verdict.packageName().equals("pkg"))
                     .anyMatch(
                         verdict ->
-                            verdict.message().contains("stage interrupt failed for good")
+                            verdict.message().contains("stage interrupt failed permanently")
                                 && verdict.message().contains(cause)));
   }
 

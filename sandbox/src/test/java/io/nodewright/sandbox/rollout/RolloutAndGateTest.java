@@ -87,9 +87,9 @@ class RolloutAndGateTest {
     cluster.until(
         "the rollout has stopped", () -> cluster.condition("canary", "RolloutStopped").isPresent());
     assertEquals(
-        "compartment __default__ stopped after 1 consecutive failed batches (1/3 nodes failed);"
-            + " it goes on after another package version or"
-            + " kubectl nodewright deployment-policy reset canary",
+        "compartment __default__ stopped after 1 consecutive failed batches (1/3 nodes"
+            + " failed); it resumes after a package version change or kubectl nodewright"
+            + " deployment-policy reset canary",
         cluster.condition("canary", "RolloutStopped").orElseThrow().message());
     cluster.until(
         "it is told",
