@@ -303,6 +303,7 @@
               <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
             </statelessTestsetReporter>
             <systemPropertyVariables>
+              <maven.home>${maven.home}</maven.home>
               <project.root>${maven.multiModuleProjectDirectory}</project.root>
               <logback.configurationFile>${test.logging}</logback.configurationFile>
             </systemPropertyVariables>

@@ -30,6 +30,12 @@ selected_tests() {
   "$ROOT/tools/skipped-tests" "$ROOT"
 }
 
+# matrix [VERSION...]: by default, every supported Kubernetes version.
+matrix() {
+  local versions=${*:-all}
+  selected_tests -pl sandbox -am -Dtest=VersionMatrixTest "-Dkubernetes.versions=${versions// /,}"
+}
+
 # kills [--short] [MAVEN-ARGUMENT...]
 kills() {
   local method=endsTheSame

@@ -45,7 +45,7 @@ final class UpCommand implements Callable<Integer> {
           "A sandbox is already running. To change its options, run ./nodewright sandbox down first.");
     } else {
       // Install here, where the user can see the progress.
-      Path binaries = options.provideBinaries();
+      options.provideBinaries();
       if (size.operator()) {
         ChartRelease.provideHelm();
       }
@@ -56,7 +56,7 @@ final class UpCommand implements Callable<Integer> {
             "startup failed; last lines of %s:%n%s"
                 .formatted(folder.log(), LogTail.of(folder.log(), LOG_BYTES).strip()));
       }
-      err.println("Ready. A matching kubectl is in " + binaries);
+      err.println("Ready. For kubectl, Helm and the plugin, run: eval \"$(./nodewright env)\"");
     }
     spec.commandLine().getOut().println("export KUBECONFIG=" + Commands.quote(folder.kubeconfig()));
     return 0;

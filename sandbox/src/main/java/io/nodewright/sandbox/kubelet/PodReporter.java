@@ -17,6 +17,7 @@ final class PodReporter {
   private final PodApi api;
   private final Executor executor;
   private @Nullable PodStatus newest;
+  private boolean scheduled;
   private boolean writing;
   private boolean closed;
   private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
@@ -28,13 +29,24 @@ final class PodReporter {
     this.executor = executor;
   }
 
-  /// Tells `status`, instead of anything that was not told yet.
-  synchronized void report(PodStatus status) {
+  /// Writes `status` within `delay`, unless a newer one replaces it.
+  synchronized void report(PodStatus status, Duration delay) {
     if (closed) {
       return;
     }
     newest = status;
-    if (!writing) {
+    if (delay.isZero()) {
+      flush();
+    } else if (!scheduled) {
+      scheduled = true;
+      CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS)
+          .execute(this::flush);
+    }
+  }
+
+  private synchronized void flush() {
+    scheduled = false;
+    if (!writing && newest != null) {
       writing = true;
       idle = new CompletableFuture<>();
       executor.execute(this::write);

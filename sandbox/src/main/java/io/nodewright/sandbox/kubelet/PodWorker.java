@@ -189,7 +189,7 @@ final class PodWorker implements Runnable {
     if (tells && (reporting == ContainerRuntime.Reporting.EVERY_CHANGE || fresh)) {
       toldPhase.set(told);
       lastTold = PodStatusReport.of(seenLast(), facts, Instant.now());
-      reporter.report(lastTold);
+      reporter.report(lastTold, phase.terminal() ? Duration.ZERO : node.faults().statusDelay());
     }
   }
 

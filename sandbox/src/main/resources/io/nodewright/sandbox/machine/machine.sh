@@ -57,8 +57,9 @@ mount_kernel_settings() {
   local settings=$node/proc-sys part
   mkdir -p "$host/proc" "$host/sys"
   mount -t proc proc "$host/proc"
-  rm -rf "$settings"
-  cp -r --no-preserve=all "$host/proc/sys" "$settings" 2>/dev/null || true
+  mkdir -p "$settings"
+  mount -t tmpfs -o mode=755 tmpfs "$settings" # a thousand small files are slow to write to disk
+  cp -rT --no-preserve=all "$host/proc/sys" "$settings" 2>/dev/null || true
   cp "$node/boot-id" "$settings/kernel/random/boot_id"
   echo "$name" >"$settings/kernel/hostname"
   mount --bind "$host/proc/sys/kernel/random/uuid" "$settings/kernel/random/uuid"

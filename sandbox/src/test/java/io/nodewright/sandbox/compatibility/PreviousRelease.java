@@ -75,9 +75,10 @@ record PreviousRelease(Path root) {
     Path pom = work.resolve("pom.xml");
     Files.writeString(
         pom, Files.readString(pom).replaceAll("<arg>-Xplugin:ErrorProne.*</arg>", ""));
+    String home = System.getProperty("maven.home");
     ProcessBuilder maven =
         new ProcessBuilder(
-            "mvn",
+            home == null ? "mvn" : home + "/bin/mvn",
             "-B",
             "-q",
             "-DskipTests",
