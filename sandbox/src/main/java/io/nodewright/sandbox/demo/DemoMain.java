@@ -67,7 +67,8 @@ public final class DemoMain implements Callable<Integer> {
     if (nodes < 1) {
       throw new IllegalArgumentException("--nodes must be at least 1, got " + nodes);
     }
-    Path folder = Files.createTempDirectory("nodewright-demo");
+    String temporary = System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir"));
+    Path folder = Files.createTempDirectory(Path.of(temporary).toAbsolutePath(), "nodewright-demo");
     SandboxOptions options =
         SandboxOptions.in(folder).withNodes(nodes).withKubernetes(kubernetes.version());
     try (ShutdownSignal shutdown = new ShutdownSignal()) {

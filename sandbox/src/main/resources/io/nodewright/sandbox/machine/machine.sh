@@ -23,11 +23,46 @@ show() {
   mount -o remount,bind,ro "$2" 2>/dev/null || true
 }
 
+# Without root, overlayfs cannot copy up a directory that belongs to the real root user. Creating the
+# usual install locations in the upper layer makes them writable.
+prepare_upper() {
+  mkdir -p usr/upper/local/sbin
+  [ ! -O /usr ] || return 0
+  { find /usr /usr/local /usr/lib/{systemd,udev} -maxdepth 2 -type d -print0 2>/dev/null || true; } |
+    sed -z 's|^/usr|usr/upper|' | xargs -0 mkdir -p
+}
+
+# overlay DIR: makes /usr/DIR writable on the node. Paths are relative to the node's directory,
+# because mount options cannot contain commas or colons.
+overlay() {
+  local dir=$1 entry
+  mkdir -p "usr/upper$dir" "usr/work$dir"
+  if ! grep -qF " /usr$dir/" /proc/self/mounts; then
+    mount -t overlay overlay "host/usr$dir" \
+      -o "lowerdir=/usr$dir,upperdir=usr/upper$dir,workdir=usr/work$dir$xattr" && return
+    echo "cannot mount an overlay of /usr$dir. This needs Linux 5.11 or later, and $node must not be" \
+      "on overlayfs or NFS; set NODEWRIGHT_SANDBOX_DIR (for the demo, TMPDIR) to another file system" >&2
+    exit 1
+  fi
+  # A user namespace cannot overlay a directory that has mounts below it, as /usr has on WSL.
+  mount --bind "usr/upper$dir" "host/usr$dir"
+  for entry in "/usr$dir"/*; do
+    if [ -e "host$entry" ] && [ ! -d "host$entry" ] || [ -L "host$entry" ]; then
+      continue # from an earlier boot
+    elif [ -L "$entry" ]; then
+      cp -P "$entry" "host$entry"
+    elif [ -d "$entry" ]; then
+      overlay "${entry#/usr}"
+    else
+      ln -s "/run/sandbox$entry" "host$entry"
+    fi
+  done
+}
+
 mount_usr() {
-  mkdir -p "$host/usr" "$node/usr/upper" "$node/usr/work"
-  # Relative paths, because mount options cannot contain commas or colons.
   cd "$node"
-  mount -t overlay overlay "$host/usr" -o "lowerdir=/usr,upperdir=usr/upper,workdir=usr/work$xattr"
+  [ -d usr/upper ] || prepare_upper
+  overlay ''
 }
 
 # The harmless devices only. Writing to the kernel's log is nothing.

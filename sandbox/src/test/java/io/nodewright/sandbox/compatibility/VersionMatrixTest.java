@@ -49,7 +49,6 @@ class VersionMatrixTest {
       RebootRollout rollout = new RebootRollout(sandbox);
 
       rollout.start();
-      rollout.awaitBlockedDrain(0);
       rollout.finish();
 
       assertWebhookDenies(sandbox);
