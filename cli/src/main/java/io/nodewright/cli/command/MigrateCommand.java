@@ -95,7 +95,7 @@ final class MigrateCommand implements Callable<Integer> {
     if (!inPlace) {
       session
           .console()
-          .text(join(results.values().stream().map(ManifestConverter.Result::text).toList()));
+          .verbatim(join(results.values().stream().map(ManifestConverter.Result::text).toList()));
     }
     results.forEach(this::finish);
     return 0;
