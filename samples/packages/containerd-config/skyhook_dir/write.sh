@@ -4,12 +4,12 @@ set -euo pipefail
 # shellcheck source=/dev/null
 source "${STEP_ROOT:?STEP_ROOT is not set}/lib/common.sh"
 
-drop_in="$(config_file drop-in.toml)"
+configured="$(config_file drop-in.toml)"
 
 # containerd 1.x replaces a plugin's whole section on import, so one CRI key in a drop-in would reset
 # SystemdCgroup, the sandbox image and the runtimes. containerd 2 merges key by key.
 if [[ ! "$(containerd --version 2> /dev/null)" =~ \ v?([2-9]|[1-9][0-9])\.[0-9] ]]; then
-  activated=("$drop_in")
+  activated=("$configured")
   # Adding the import also activates files that are already in the directory.
   if [[ ! -f "$MAIN" ]] || ! imports "$MAIN"; then activated+=("$FOLDER"/*.toml); fi
   for file in "${activated[@]}"; do
@@ -20,7 +20,7 @@ if [[ ! "$(containerd --version 2> /dev/null)" =~ \ v?([2-9]|[1-9][0-9])\.[0-9] 
   done
 fi
 
-put "$DROP_IN" 0644 < "$drop_in"
+put "$DROP_IN" 0644 < "$configured"
 if [[ -f "$MAIN" ]]; then
   if ! imports "$MAIN"; then
     content="$(with_imports "$MAIN")" # first, for a pipe would write what there is when this fails
