@@ -266,7 +266,7 @@ schema:
               && !(d in oldSelf.value() && oldSelf.value()[d].version == self[p].dependsOn[d]))))
             optionalOldSelf: true
             messageExpression: >-
-              'error graph is not valid, missing: [' + self.filter(p, has(self[p].dependsOn)
+              'dependsOn must name a package and its exact version: error graph is not valid, missing: [' + self.filter(p, has(self[p].dependsOn)
               && self[p].dependsOn.exists(d, !(d in self && self[d].version == self[p].dependsOn[d]))).map(p,
               self[p].dependsOn.filter(d, !(d in self && self[d].version == self[p].dependsOn[d])).map(d,
               d + '|' + self[p].dependsOn[d])[0])[0] + ']'
@@ -278,7 +278,7 @@ schema:
               && d in oldSelf.value() && has(oldSelf.value()[d].dependsOn) && p in oldSelf.value()[d].dependsOn)))
             optionalOldSelf: true
             messageExpression: >-
-              'error graph is not valid, cycle: [' + self.filter(p, has(self[p].dependsOn) && self[p].dependsOn.exists(d,
+              'dependsOn: error graph is not valid, cycle: [' + self.filter(p, has(self[p].dependsOn) && self[p].dependsOn.exists(d,
               d in self && has(self[d].dependsOn) && p in self[d].dependsOn)).map(p, self[p].dependsOn.filter(d,
               d in self && has(self[d].dependsOn) && p in self[d].dependsOn).map(d,
               d == p ? p + '|' + self[p].version
