@@ -63,11 +63,21 @@ kernel() {
 
 mkdir -p "$work/usr/upper" "$work/usr/work" "$host/usr" "$container/runs" "$container/root"
 mount --bind "$host" "$host"
-mount -t overlay overlay "$host/usr" \
-  -o "lowerdir=/usr,upperdir=$work/usr/upper,workdir=$work/usr/work,userxattr" || {
-  echo "$work is on a file system that does not support overlayfs; choose another directory with --work" >&2
+cd "$work" # mount options cannot contain commas or colons, so their paths are relative
+if [ ! -O /usr ]; then
+  # Without root, overlayfs cannot copy up the real root user's directories, so create the usual ones.
+  { find /usr /usr/local /usr/lib/{systemd,udev} -maxdepth 2 -type d -print0 2>/dev/null || true; } |
+    sed -z 's|^/usr|usr/upper|' | xargs -0 mkdir -p
+fi
+mount -t overlay overlay host/usr -o lowerdir=/usr,upperdir=usr/upper,workdir=usr/work,userxattr || {
+  if below=$(grep -om1 ' /usr/[^ ]*' /proc/self/mounts); then
+    echo "cannot overlay /usr because$below is a mount point; unmount it, or test the package in the sandbox" >&2
+  else
+    echo "$work is on a file system that does not support overlayfs; choose another directory with --work" >&2
+  fi
   exit 1
 }
+cd - >/dev/null
 devices "$host"
 kernel "$host"
 mount --bind "$container" "$container"
