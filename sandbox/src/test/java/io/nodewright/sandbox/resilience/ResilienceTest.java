@@ -129,7 +129,8 @@ class ResilienceTest {
     try (OperatorProcess leader =
         start(
             "wedged",
-            "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=" + debugAddress)) {
+            "-XX:AOTMode=off -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address="
+                + debugAddress)) {
       Await.until("the first replica leads", TIMEOUT, () -> leads("wedged"));
       try (OperatorProcess standby = start("standby", "")) {
         VirtualMachine debugger = attach(debugAddress);
