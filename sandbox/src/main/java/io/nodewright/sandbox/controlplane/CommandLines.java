@@ -97,6 +97,8 @@ record CommandLines(
                 "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-account-key-file=" + key("service-account.key"),
                 "--service-account-signing-key-file=" + key("service-account.key"),
+                // With WatchList on etcd 3.4, every watch without a resourceVersion fails.
+                "--feature-gates=WatchList=false",
                 "--profiling=false"));
     words.addAll(settings.reach().nodes() ? forNodes() : forThisComputer());
     if (settings.audit()) {
