@@ -6,9 +6,13 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.nodewright.simulation.operator.Protection;
 import io.nodewright.simulation.operator.Protections;
 import io.nodewright.simulation.operator.WritePlan;
+import io.nodewright.simulation.scenario.Deed;
+import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.ScenarioMaker;
 import io.nodewright.simulation.scenario.Size;
+import io.nodewright.simulation.scenario.Trouble;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -59,8 +63,7 @@ class MutantsTest {
         arguments(Protection.FIRST_LOOK, ScenarioMaker.of(90_002_075L, Size.TINY), "LX4"),
         arguments(Protection.DOUBTED_ABSENCE, ScenarioMaker.of(51_000_525L, Size.TINY), "V-once"),
         arguments(Protection.JOB_UID, ScenarioMaker.interrupting(5_000_235L, Size.TINY), "LW2"),
-        arguments(
-            Protection.CONFIRMED_NODE, ScenarioMaker.withBoth(300_086_819L, Size.TINY), "V-once"),
+        arguments(Protection.CONFIRMED_NODE, takeoverWithStaleNodes(), "V-once"),
         arguments(Protection.KNOWN_ENDS, ScenarioMaker.withBoth(330_676L, Size.TINY), "V-live"),
         arguments(
             Protection.CONFIRMED_ABSENCE,
@@ -84,6 +87,18 @@ class MutantsTest {
         from.workloads(),
         from.disturbances(),
         from.calm());
+  }
+
+  /// A standby whose node cache is behind takes over just as a stage ends.
+  private static Scenario takeoverWithStaleNodes() {
+    Trouble late = new Trouble.LateWatches("Node", Duration.ofSeconds(5));
+    Deed takeover =
+        new Deed.TakeOver(Duration.ofMillis(24_200), Duration.ofSeconds(8), Duration.ofSeconds(16));
+    return ScenarioMaker.withBoth(300_086_819L, Size.TINY)
+        .with(
+            List.of(
+                new Disturbance.Spell(0, Duration.ofSeconds(10), Duration.ofSeconds(60), late),
+                new Disturbance.Act(1, Duration.ofSeconds(5), takeover)));
   }
 
   /// Those that another protection does for, in what has been tried: both are left out.
