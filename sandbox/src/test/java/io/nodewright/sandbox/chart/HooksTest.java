@@ -70,8 +70,7 @@ class HooksTest {
   private OperatorProcess operator;
 
   HooksTest() throws IOException {
-    // The other tests install with Helm 3.
-    helm = new Helm(folder.resolve("helm"), KubeProgram.HELM_4);
+    helm = new Helm(folder.resolve("helm"));
     sandbox = Sandbox.start(SandboxOptions.in(folder.path()).withHollowNodes(1).withAudit());
     sandbox.createNamespace(NAMESPACE);
     Path kubectl = KubeBinaries.of(System.getenv()).provide(KubeProgram.ALL);
