@@ -18,6 +18,7 @@
   <modules>
     <module>engine</module>
     <module>api</module>
+    <module>controller</module>
     <module>simulation</module>
     <module>operator</module>
     <module>agent</module>
@@ -108,6 +109,11 @@
       <dependency>
         <groupId>io.nodewright</groupId>
         <artifactId>nodewright-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nodewright</groupId>
+        <artifactId>nodewright-controller</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

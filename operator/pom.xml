@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>io.nodewright</groupId>
-      <artifactId>nodewright-api</artifactId>
+      <artifactId>nodewright-controller</artifactId>
     </dependency>
     <dependency>
       <groupId>io.javaoperatorsdk</groupId>

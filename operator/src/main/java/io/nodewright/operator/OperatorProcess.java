@@ -2,10 +2,17 @@ package io.nodewright.operator;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.api.seen.WatchedPods;
-import io.nodewright.operator.act.ActionPerformer;
-import io.nodewright.operator.act.ActionRunner;
-import io.nodewright.operator.act.Refusals;
+import io.nodewright.controller.Controller;
+import io.nodewright.controller.ControllerSettings;
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.port.SystemScheduler;
+import io.nodewright.controller.port.WriteFence;
+import io.nodewright.controller.reconcile.ReconcileHooks;
+import io.nodewright.engine.Decision;
+import io.nodewright.engine.Engine;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.operator.adapter.Fabric8Api;
+import io.nodewright.operator.adapter.ReconcileLoop;
 import io.nodewright.operator.admission.RecordedOnNodes;
 import io.nodewright.operator.admission.Webhooks;
 import io.nodewright.operator.certificates.CertificateIdentity;
@@ -15,37 +22,21 @@ import io.nodewright.operator.health.Probes;
 import io.nodewright.operator.leadership.FencedClient;
 import io.nodewright.operator.leadership.Leadership;
 import io.nodewright.operator.leadership.Leading;
-import io.nodewright.operator.leadership.WriteFence;
 import io.nodewright.operator.legacy.Migration;
 import io.nodewright.operator.legacy.MigrationContext;
 import io.nodewright.operator.metrics.MetricsServer;
 import io.nodewright.operator.metrics.OperatorMetrics;
 import io.nodewright.operator.metrics.RequestCounter;
-import io.nodewright.operator.observe.Caches;
-import io.nodewright.operator.observe.ClusterPods;
-import io.nodewright.operator.observe.FirstLook;
-import io.nodewright.operator.observe.Informers;
-import io.nodewright.operator.observe.JobReads;
-import io.nodewright.operator.observe.Looks;
-import io.nodewright.operator.observe.LostObjects;
-import io.nodewright.operator.observe.SnapshotReader;
-import io.nodewright.operator.pass.PassLoop;
-import io.nodewright.operator.pass.Wakes;
-import io.nodewright.operator.pass.Watchdog;
 import io.nodewright.operator.permissions.PermissionCheck;
-import io.nodewright.operator.publish.EventWriter;
-import io.nodewright.operator.publish.OrphanEvents;
-import io.nodewright.operator.publish.RefusalEvents;
-import io.nodewright.operator.publish.StatusWriter;
 import io.nodewright.operator.settings.Listen;
 import io.nodewright.operator.settings.OperatorSettings;
-import io.nodewright.operator.timing.Delays;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -69,20 +60,14 @@ final class OperatorProcess {
 
   private final OperatorSettings settings;
   private final KubernetesClient client;
-  private final Caches caches;
+  private final SystemScheduler scheduler = new SystemScheduler();
   private final KubernetesClient probing;
   private final RequestCounter requests = new RequestCounter();
   private final OperatorMetrics metrics;
   private final WriteFence fence;
-  private final FirstLook firstLook;
-  private final Wakes wakes;
-  private final Watchdog watchdog;
-  private final Informers informers;
-  private final WatchedPods pods;
-  private final EventWriter events;
-  private final ActionRunner runner;
+  private final Controller controller;
   private final Migration migration;
-  private final PassLoop passes;
+  private final ReconcileLoop loop;
   private final Leading leading;
   private volatile @Nullable Webhooks webhooks;
   private final AtomicBoolean started = new AtomicBoolean();
@@ -92,18 +77,23 @@ final class OperatorProcess {
   OperatorProcess(OperatorSettings settings) {
     this.settings = settings;
     String instance = instance();
-    watchdog = new Watchdog(System::nanoTime, settings.stallTimeout());
-    wakes = Wakes.standard(watchdog);
     client = Connection.open(requests);
-    Looks looks = new Looks(Delays.onVirtualThreads(), wakes::wakeAll);
-    caches = new Caches(wakes, new LostObjects(client, settings.namespace(), looks, this::caches));
     probing = Connection.withTimeout(client, PROBE_TIMEOUT);
     fence =
         settings.leaderElection()
             ? WriteFence.closed(System::nanoTime, Leadership.RENEW_DEADLINE)
             : WriteFence.open();
-    firstLook =
-        new FirstLook(new JobReads(client, settings.namespace(), this::caches), looks, fence::term);
+    FencedClient writes = new FencedClient(client, fence);
+    controller =
+        new Controller(
+            new Fabric8Api(client, writes),
+            scheduler,
+            fence,
+            new ControllerSettings(
+                settings.engine(), settings.jobs(), instance, settings.stallTimeout()),
+            new Engine()::decide,
+            new Hooks());
+    Caches caches = controller.caches();
     metrics =
         new OperatorMetrics(
             settings.publishLegacyMetrics(),
@@ -111,37 +101,18 @@ final class OperatorProcess {
             name -> caches.nodeWrights().view(name).isPresent(),
             Leadership.LEASE,
             requests);
-    FencedClient writes = new FencedClient(client, fence);
-    informers = new Informers(client, settings.namespace(), caches);
-    events = new EventWriter(writes, instance);
-    Refusals refusals = new Refusals(Clock.systemUTC(), new RefusalEvents(events, caches));
-    pods = new WatchedPods(new ClusterPods(client, settings.namespace()), wakes, Clock.systemUTC());
-    StatusWriter statuses = new StatusWriter(writes, caches, wakes);
-    runner =
-        new ActionRunner(
-            new ActionPerformer(writes, caches, pods, refusals, settings, statuses, events), wakes);
     migration =
         new Migration(
             new MigrationContext(
-                client, writes, caches, settings, instance, this::mayDecide, wakes::wakeAll));
-    passes =
-        new PassLoop(
-            client,
-            caches,
-            new SnapshotReader(settings.engine(), caches, pods),
-            runner,
-            refusals,
-            pods,
-            new OrphanEvents(events::record, Clock.systemUTC()),
-            statuses,
-            metrics,
-            wakes,
-            watchdog,
-            migration,
-            this::mayDecide);
-    metrics.watchQueue("passes", wakes::waiting);
-    metrics.watchQueue("writes", runner::running);
-    metrics.watchQueue("events", events::waiting);
+                client,
+                writes,
+                caches,
+                settings,
+                instance,
+                controller::active,
+                controller::enqueueAll));
+    loop = new ReconcileLoop(client, controller);
+    controller.queueDepths().forEach(metrics::watchQueue);
     leading = leading(instance);
   }
 
@@ -152,15 +123,14 @@ final class OperatorProcess {
     PermissionCheck.begin(client, settings);
     webhooks = serveWebhooks();
     serveProbes();
-    CompletableFuture<Void> listed = informers.start();
+    CompletableFuture<Void> listed = controller.startWatches();
     serveMetrics(); // meanwhile; a port that is taken ends the process before it leads
     leading.start();
     migration.start();
-    passes.start();
+    loop.start();
     listed.join();
     started.set(true);
-    // Passes that were asked for before this decided nothing.
-    wakes.wakeAll();
+    controller.cachesSynced();
     Thread.ofVirtual().start(() -> ClusterVersion.check(client));
   }
 
@@ -174,14 +144,13 @@ final class OperatorProcess {
       serving.drain();
     }
     try {
-      runner.stop(STOP_BOUND);
+      controller.stop(STOP_BOUND);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    scheduler.close();
     migration.close();
     leading.close();
-    pods.close();
-    events.close();
     if (serving != null) {
       closeAt(drained, serving);
     }
@@ -213,7 +182,7 @@ final class OperatorProcess {
                       settings.legacyEnabled()),
                   CertificateTimes.STANDARD,
                   settings.certificateSource(),
-                  new RecordedOnNodes(() -> caches.nodes().views().values()))
+                  new RecordedOnNodes(() -> controller.caches().nodes().views().values()))
               : null;
     };
   }
@@ -231,28 +200,20 @@ final class OperatorProcess {
             settings.namespace(),
             instance + "_" + UUID.randomUUID(),
             fence,
-            watchdog::healthy,
+            controller::healthy,
             this::leadingBegins)
         : Leading.alone(this::leadingBegins);
   }
 
   private void leadingBegins() {
     metrics.leadingBegins();
-    firstLook.begin(); // wakes all when it is done
-  }
-
-  private Caches caches() {
-    return caches;
-  }
-
-  private boolean mayDecide() {
-    return started.get() && !stopping.get() && fence.isOpen() && firstLook.done();
+    controller.startedLeading();
   }
 
   private void serveProbes() throws IOException {
     new Probes(
         settings.probes(),
-        new TreeMap<>(Map.of("pass", watchdog::healthy)),
+        new TreeMap<>(Map.of("pass", controller::healthy)),
         new TreeMap<>(
             Map.of(
                 "api-server",
@@ -291,6 +252,30 @@ final class OperatorProcess {
       return InetAddress.getLocalHost().getHostName();
     } catch (IOException e) {
       return "nodewright-operator";
+    }
+  }
+
+  /// Connects the migration and the metrics to reconciles.
+  private final class Hooks implements ReconcileHooks {
+    @Override
+    public Optional<Duration> delay(String nodeWright) {
+      return migration.mayReconcile(nodeWright) ? Optional.empty() : Optional.of(Migration.RECHECK);
+    }
+
+    @Override
+    public SortedMap<String, String> busyNodes(
+        String nodeWright, SortedMap<String, String> inProgress) {
+      return migration.withOccupiedNodes(nodeWright, inProgress);
+    }
+
+    @Override
+    public void decided(FleetSnapshot snapshot, Decision decision) {
+      metrics.decided(snapshot, decision);
+    }
+
+    @Override
+    public void reconciled(Duration took) {
+      metrics.passTook(took);
     }
   }
 }

@@ -30,31 +30,23 @@ class BordersTest {
               "io.nodewright.simulation..");
 
   @ArchTest
-  static final ArchRule THE_FRAMEWORK_IS_THE_EDGE_OF_PASSES =
+  static final ArchRule ONLY_ADAPTERS_USE_THE_OPERATOR_SDK =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.nodewright.operator.pass", "io.nodewright.operator.legacy")
+          .resideOutsideOfPackages(
+              "io.nodewright.operator.adapter", "io.nodewright.operator.legacy")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.javaoperatorsdk..");
 
   @ArchTest
-  static final ArchRule ONLY_PASSES_DECIDE =
+  static final ArchRule ONLY_THE_WIRING_KNOWS_THE_ENGINE =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.nodewright.operator.pass")
+          .resideOutsideOfPackage("io.nodewright.operator")
           .should()
           .dependOnClassesThat()
           .haveFullyQualifiedName("io.nodewright.engine.Engine");
-
-  @ArchTest
-  static final ArchRule WRITES_ASK_THE_FENCE =
-      noClasses()
-          .that()
-          .resideInAnyPackage("io.nodewright.operator.act", "io.nodewright.operator.publish")
-          .should()
-          .dependOnClassesThat()
-          .haveFullyQualifiedName("io.fabric8.kubernetes.client.KubernetesClientBuilder");
 
   @ArchTest
   static final ArchRule NO_CYCLES =

@@ -3,6 +3,7 @@ package io.nodewright.operator.leadership;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.nodewright.controller.port.WriteFence;
 import io.nodewright.operator.connection.Connection;
 import java.time.Duration;
 
@@ -35,14 +36,14 @@ public final class FencedClient {
   /// @throws io.fabric8.kubernetes.client.KubernetesClientException as the API server answered;
   ///   with code 0 when it did not
   public <T> T patch(String path, PatchType type, String body, Class<T> kind) {
-    checkFence();
+    fence.check();
     String response = requests.send("PATCH", path, type.getContentType(), body);
     return writer.getKubernetesSerialization().unmarshal(response, kind);
   }
 
   /// Sends `body` as JSON and returns the decoded response. Throws as [#patch] does.
   public Object send(String method, String path, Object body) {
-    checkFence();
+    fence.check();
     KubernetesSerialization json = writer.getKubernetesSerialization();
     return json.unmarshal(requests.send(method, path, "application/json", json.asJson(body)));
   }
@@ -51,18 +52,12 @@ public final class FencedClient {
   ///
   /// @throws FenceClosed when this process does not lead
   public KubernetesClient forWrite() {
-    checkFence();
+    fence.check();
     return writer;
   }
 
   /// The client, for a read.
   public KubernetesClient forRead() {
     return reader;
-  }
-
-  private void checkFence() {
-    if (!fence.isOpen()) {
-      throw new FenceClosed();
-    }
   }
 }

@@ -2,9 +2,9 @@ package io.nodewright.operator.legacy;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.operator.answer.Failure;
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.port.Failure;
 import io.nodewright.operator.leadership.FencedClient;
-import io.nodewright.operator.observe.Caches;
 import io.nodewright.operator.settings.OperatorSettings;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.nodewright.operator.legacy;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.operator.answer.Failure;
+import io.nodewright.controller.port.Failure;
 import java.time.Duration;
 
 /// The retry policy of all migration steps.

@@ -32,7 +32,8 @@ final class Dag implements Invariant {
         boolean doneByThis =
             needed != null
                 && change.after() instanceof Node after
-                && Truth.done(needed, moment.truth().entries(after, entry.nodeWright()));
+                && Truth.done(
+                    nodeWright, needed, moment.truth().entries(after, entry.nodeWright()));
         if (!doneByThis
             && moment.known(Fact.notDone(entry.nodeWright(), dependency, entry.nodeName()))
             && moment.knewLatest("NodeWright", entry.nodeWright())

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.Absent;
+import io.nodewright.simulation.operator.WriteOrigin;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.time.Duration;
@@ -26,10 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// own keys can tell.
 final class DecidedOn implements Invariant {
 
-  /// A status that nobody waits for may be of a decision that is so much younger than the one that
-  /// its write was put down by.
-  private static final Duration HELD = Duration.ofSeconds(1);
-
   /// By how much a watch may be late.
   private static final Duration LAG = Duration.ofSeconds(30);
 
@@ -37,6 +34,12 @@ final class DecidedOn implements Invariant {
 
   /// What keys were set to, and when; an empty text where they were taken off.
   private final Map<String, NavigableMap<Instant, String>> values = new HashMap<>();
+
+  private final WriteOrigin origin;
+
+  DecidedOn(WriteOrigin origin) {
+    this.origin = origin;
+  }
 
   @Override
   public String id() {
@@ -116,7 +119,7 @@ final class DecidedOn implements Invariant {
     findings.judged(id());
     Last last = lastChanges.get(what);
     Instant decided =
-        change.kind() == Kind.NODEWRIGHT ? moment.decidedAt().plus(HELD) : moment.decidedAt();
+        change.kind() == Kind.NODEWRIGHT ? origin.lastDecidedAt() : moment.decidedAt();
     if (last != null && !last.who.equals(change.who()) && last.at.isAfter(decided)) {
       findings.violated(
           id(),

@@ -61,7 +61,7 @@ public final class Invariants {
             new OneUnfinishedJob(),
             new EntryBeforeJob(),
             new RecordBeforeMark(),
-            new DecidedOn(),
+            new DecidedOn(origin),
             new ReadsItsWrites(scenario),
             new OneLeader(),
             new NoOldAttempt(),

@@ -166,7 +166,7 @@ public final class Settlement {
     }
     SortedMap<Host.Installation, Host.Installed> installed = host.get().installed();
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
-      if (!Truth.done(spec, truth.entries(node, nodeWright.name()))) {
+      if (!Truth.done(nodeWright, spec, truth.entries(node, nodeWright.name()))) {
         continue;
       }
       Host.Installed found = installed.get(new Host.Installation(nodeWright.name(), spec.name()));

@@ -230,14 +230,22 @@ public final class Truth {
                         .entrySet()));
   }
 
-  /// LD6, for packages without `configInterrupts`.
-  static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entries) {
+  /// Whether a package is complete on a node and owes no interrupt.
+  static boolean done(
+      NodeWrightView nodeWright, PackageSpec spec, SortedMap<PackageRef, PackageRecord> entries) {
     PackageRecord entry = entries.get(spec.ref());
     return entry != null
         && entry.state() == StageState.COMPLETE
         && (entry.stage() == Stage.POST_INTERRUPT
             || (entry.stage() == Stage.CONFIG
-                && !(spec.interrupt() instanceof Interrupt.Of && entry.interruptPending())));
+                && !(spec.interrupt() instanceof Interrupt.Of && entry.interruptPending())
+                && !owesConfigInterrupt(nodeWright, spec)));
+  }
+
+  /// Scenarios use no wildcards in `configInterrupts`.
+  private static boolean owesConfigInterrupt(NodeWrightView nodeWright, PackageSpec spec) {
+    var changed = nodeWright.status().configUpdates().get(spec.name());
+    return changed != null && changed.stream().anyMatch(spec.configInterrupts()::containsKey);
   }
 
   /// LD2.
@@ -253,7 +261,7 @@ public final class Truth {
     }
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
       boolean recorded = entries.containsKey(spec.ref());
-      if (uninstallRequested(nodeWright, spec) ? recorded : !done(spec, entries)) {
+      if (uninstallRequested(nodeWright, spec) ? recorded : !done(nodeWright, spec, entries)) {
         return false;
       }
     }
@@ -401,7 +409,7 @@ public final class Truth {
     set(Fact.holdsBack(name, nodeName), inScope && holdsBack(nodeWright, node), at);
     SortedMap<PackageRef, PackageRecord> entries = entries(node, name);
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
-      set(Fact.notDone(name, spec.name(), nodeName), !done(spec, entries), at);
+      set(Fact.notDone(name, spec.name(), nodeName), !done(nodeWright, spec, entries), at);
     }
   }
 

@@ -1,48 +1,70 @@
 package io.nodewright.simulation.operator;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.informers.cache.ItemStore;
+import io.nodewright.api.value.Absent;
+import io.nodewright.controller.port.Query;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.WatchLine;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/// Fills a cache from a watch, for as long as its process lives.
-final class Informer<T extends HasMetadata> implements WatchLine.Listener<T> {
-
-  private final SeenCache<T, ?> cache;
-  private final Life life;
-  private final Runnable synced;
-  private boolean listed;
-
-  /// @param synced called after the first list
-  Informer(SeenCache<T, ?> cache, Life life, Runnable synced) {
-    this.cache = cache;
-    this.life = life;
-    this.synced = synced;
+/// Applies lists and watch events to a store, as fabric8's informer does.
+record Informer<T extends HasMetadata>(
+    Query<T> query, ItemStore<T> store, SimulatedScheduler scheduler, Consumer<String> onList)
+    implements WatchLine.Listener<T> {
+  @Override
+  public boolean selects(T object) {
+    return matches(query, object);
   }
 
   @Override
   public void listed(List<T> all, long version) {
-    life.run(
-        "a late list",
+    scheduler.call(
+        "late list",
         () -> {
-          cache.listed(all, version);
-          if (!listed) {
-            listed = true;
-            synced.run();
-          }
+          Set<String> keys = all.stream().map(store::getKey).collect(Collectors.toSet());
+          all.forEach(each -> store.put(store.getKey(each), each));
+          store.keySet().filter(key -> !keys.contains(key)).toList().forEach(store::remove);
+          onList.accept(Long.toString(version));
         });
   }
 
   @Override
   public void changed(Change<T> change) {
-    life.run(
-        "a late event",
+    T object = change.object();
+    scheduler.call(
+        "late watch event",
         () -> {
-          if (change.type() == Change.Type.DELETED) {
-            cache.watchedGone(change.name());
+          if (change.type() == Change.Type.DELETED || !selects(object)) {
+            store.remove(store.getKey(object));
           } else {
-            cache.watched(change.object());
+            store.put(store.getKey(object), object);
           }
         });
+  }
+
+  static boolean matches(Query<?> query, HasMetadata object) {
+    ObjectMeta meta = object.getMetadata();
+    return (query.namespace().isEmpty() || query.namespace().equals(meta.getNamespace()))
+        && query.labels().matches(Absent.map(meta.getLabels()))
+        && (query.fields().isEmpty()
+            || query.fields().entrySet().stream()
+                .allMatch(each -> each.getValue().equals(field(object, each.getKey()))));
+  }
+
+  private static String field(HasMetadata object, String path) {
+    return switch (object) {
+      case Pod pod when path.equals("spec.nodeName") -> Absent.text(pod.getSpec().getNodeName());
+      case Job job when path.equals("status.successful") ->
+          job.getStatus() == null ? "0" : Objects.toString(job.getStatus().getSucceeded(), "0");
+      default -> throw new IllegalStateException("field selector " + path + " is not simulated");
+    };
   }
 }

@@ -1,38 +1,44 @@
 package io.nodewright.simulation.operator;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.nodewright.api.seen.WatchedPods;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.controller.Controller;
+import io.nodewright.controller.ControllerSettings;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Query;
+import io.nodewright.controller.port.WriteFence;
+import io.nodewright.controller.reconcile.ReconcileHooks;
+import io.nodewright.engine.Decision;
+import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.simulation.chance.Dice;
-import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.mutant.Protection;
+import io.nodewright.simulation.mutant.Protections;
 import io.nodewright.simulation.server.WatchLine;
-import io.nodewright.simulation.time.ProcessClock;
+import io.nodewright.simulation.time.Agenda;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/// One process of the operator, from its start to its death. All that it knows is in here and goes
-/// with it.
-final class OperatorProcess {
+/// One operator process: the production [Controller], with stand-ins for leader election and the
+/// Java Operator SDK's reconcile loop.
+final class OperatorProcess implements ReconcileHooks {
+  /// Longer than any run: scenarios decide when leadership ends.
+  private static final Duration LEASE = Duration.ofDays(365);
 
-  private static final Duration AGAIN = Duration.ofSeconds(1);
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
 
-  private final Surroundings world;
-  private final String instance;
-  private final Life life;
-  private final Fence fence;
-  private final ProcessClock clock;
-  private final Rounds rounds;
+  private final Agenda agenda;
+  private final Dice dice;
   private final Protections protections;
-  private final JobReads reads;
-  private final Caches caches;
-  private final Requests requests;
-  private final Passes passes;
-  private final PodLines podLines;
-  private final List<WatchLine<?>> watches = new ArrayList<>();
-  private int lists;
-  private boolean looked;
+  private final DecisionListener listener;
+  private final SimulatedScheduler scheduler;
+  private final Network network;
+  private final WriteFence fence;
+  private final SimulatedApi api;
+  private final Controller controller;
+  private final Map<String, Agenda.Entry> queued = new HashMap<>();
 
   OperatorProcess(
       Surroundings world,
@@ -41,159 +47,93 @@ final class OperatorProcess {
       Dice dice,
       WritePlan plan,
       DecisionListener listener) {
-    this.world = world;
-    this.instance = instance;
+    this.dice = dice;
+    this.listener = listener;
+    agenda = world.agenda();
     protections = settings.protections();
-    life = new Life(world.agenda());
-    fence = new Fence(world.agenda(), protections);
-    clock = new ProcessClock(world.agenda());
-    rounds = new Rounds(life, this::names, this::pass);
-    requests = new Requests(world, instance, dice, life, fence, plan);
-    reads = new JobReads(requests, this::caches, protections);
-    caches =
-        new Caches(
-            rounds,
-            world.server().views(),
-            new LostObjects(requests, reads, life, this::caches, rounds::wakeAll),
-            protections);
-    podLines = new PodLines(world, instance, life, settings.jobs().namespace());
-    WatchedPods pods = new WatchedPods(podLines, rounds, clock::now);
-    Events events = new Events(requests);
-    Refusals refusals = new Refusals(clock, events::refused);
-    Weakened weakened = new Weakened(protections);
-    NodeWrightWrites nodeWrights = new NodeWrightWrites(requests, caches);
-    StatusWrites statuses =
-        new StatusWrites(requests, caches, nodeWrights, rounds, life, weakened, protections);
-    JobWrites jobs = new JobWrites(requests, reads, caches, refusals, weakened, settings.jobs());
-    Performer performer =
-        new Performer(
-            new NodeWrites(requests, caches, weakened),
-            new MetadataWrites(requests, caches, refusals, settings.jobs()),
-            jobs,
-            new TakenNames(requests, refusals),
-            new PodWrites(requests, world.evictor(), settings.jobs().namespace(), pods, clock),
-            new ConfigMapWrites(requests, caches, refusals, settings.jobs()),
-            nodeWrights,
-            statuses,
-            events);
-    Lists running = new Lists(performer, life, protections, dice, rounds);
-    passes =
-        new Passes(
-            settings,
-            caches,
-            running,
-            refusals,
-            statuses,
-            pods,
-            this::mayDecide,
-            clock,
-            life,
-            listener);
+    scheduler = new SimulatedScheduler(agenda, dice);
+    network = new Network(world, instance, scheduler, plan);
+    fence = WriteFence.closed(scheduler::nanoTime, LEASE);
+    api = new SimulatedApi(world, instance, scheduler, network, fence);
+    controller =
+        new Controller(
+            protections.applyTo(api),
+            scheduler,
+            fence,
+            new ControllerSettings(settings.engine(), settings.jobs(), instance, STALL_TIMEOUT),
+            protections.planner(),
+            this);
   }
 
-  /// Lists and watches everything; decides nothing before all of it was seen.
   void start() {
-    watch(Kind.NODE, caches.nodes());
-    watch(Kind.NODEWRIGHT, caches.nodeWrights());
-    watch(Kind.DEPLOYMENT_POLICY, caches.policies());
-    watch(Kind.JOB, caches.jobs());
-    watch(Kind.POD, caches.attempts());
-    watch(Kind.CONFIG_MAP, caches.configMaps());
-    watch(Kind.CONFIG_MAP, caches.metadata());
+    controller.connect(name -> enqueue(name, Duration.ZERO), Runnable::run);
+    KubeApi.Watch nodeWrights =
+        api.watch(Query.all(NodeWright.class), controller.caches().nodeWrights(), _ -> {});
+    var _ = controller.startWatches().runAfterBoth(nodeWrights.synced(), controller::cachesSynced);
   }
 
-  /// Begins to lead.
   void lead() {
-    fence.open(Instant.MAX);
-    if (protections.on(Protection.FIRST_LOOK)) {
-      look();
-    } else {
-      looked();
+    fence.renewed(scheduler.nanoTime());
+    controller.startedLeading();
+  }
+
+  /// Lets the lease run out at that time.
+  void leadUntil(Instant when) {
+    if (protections.on(Protection.FENCE)) {
+      agenda.at(when, "lease expires", fence::close);
     }
   }
 
-  /// Reads what the leader before did and the watch may not have shown yet.
-  private void look() {
-    reads.incomplete(
-        reply -> {
-          switch (reply) {
-            case Reply.Answered<Void> _ -> looked();
-            case Reply.Failed<Void> _ -> life.after(AGAIN, "the first look", this::look);
-          }
-        });
-  }
-
-  private void looked() {
-    looked = true;
-    rounds.wakeAll();
-  }
-
-  /// Its lease is over at that time, by its own clock.
-  void leadUntil(Instant when) {
-    fence.closeAt(when);
-  }
-
-  /// Stands still until then.
   void freeze(Instant until) {
-    life.freeze(until);
-    requests.frozen();
+    scheduler.freeze(until);
+    network.frozen(until);
   }
 
-  /// Dies at once.
   void kill() {
-    life.end();
-    watches.forEach(WatchLine::close);
-    podLines.close();
-    requests.died();
+    scheduler.kill();
+    api.watches().forEach(WatchLine::close);
+    network.died(dice);
   }
 
   boolean dead() {
-    return life.dead();
+    return scheduler.dead();
   }
 
-  /// Sets its clock off.
   void shiftClock(Duration by) {
-    clock.shift(by);
+    scheduler.shiftClock(by);
   }
 
-  /// Breaks its watches of a kind off.
   void breakWatches(Duration until, boolean emptyFirst) {
-    watches.forEach(watch -> watch.breakOff(until, emptyFirst));
-    podLines.breakOff(until, emptyFirst);
+    api.watches().forEach(watch -> watch.breakOff(until, emptyFirst));
   }
 
-  private boolean mayDecide() {
-    return looked && lists == watches.size() && fence.open();
+  @Override
+  public SortedMap<String, String> busyNodes(
+      String nodeWright, SortedMap<String, String> inProgress) {
+    return protections.on(Protection.BUSY_NODES) ? inProgress : new TreeMap<>();
   }
 
-  private void pass(String nodeWright) {
-    passes.pass(nodeWright);
+  @Override
+  public void decided(FleetSnapshot snapshot, Decision decision) {
+    network.decided(decision.nodeWright());
+    listener.decided(agenda.now(), decision);
   }
 
-  private Set<String> names() {
-    return caches.nodeWrights().views().keySet();
+  /// The controller would recover, but the run must fail.
+  @Override
+  public void internalError(RuntimeException error) {
+    throw error;
   }
 
-  private Caches caches() {
-    return caches;
+  private void enqueue(String nodeWright, Duration delay) {
+    queued.getOrDefault(nodeWright, Agenda.Entry.NONE).cancel();
+    queued.put(nodeWright, scheduler.callAfter(delay, "reconcile", () -> reconcile(nodeWright)));
   }
 
-  private <T extends HasMetadata> void watch(Kind<T> kind, SeenCache<T, ?> cache) {
-    watches.add(
-        WatchLine.open(
-            world.agenda(),
-            world.server(),
-            kind,
-            instance,
-            world.faults(),
-            world.counts(),
-            new Informer<>(cache, life, this::listed)));
-  }
-
-  private void listed() {
-    lists++;
-    if (lists == watches.size()) {
-      rounds.wakeAll(); // passes that were asked for before this decided nothing
+  private void reconcile(String nodeWright) {
+    if (controller.caches().nodeWrights().view(nodeWright).isPresent()) {
+      scheduler.reconciling(nodeWright);
+      controller.reconcile(nodeWright).ifPresent(delay -> enqueue(nodeWright, delay));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.nodewright.simulation.operator;
 
 import io.nodewright.api.job.JobSettings;
 import io.nodewright.engine.snapshot.EngineSettings;
+import io.nodewright.simulation.mutant.Protections;
 
 /// What a process is started with.
 ///

@@ -100,6 +100,11 @@ public final class Operators {
             });
   }
 
+  /// Kills all processes, which frees their threads.
+  public void stop() {
+    processes.forEach(OperatorProcess::kill);
+  }
+
   /// Sets the clocks of all processes off.
   public void shiftClocks(Duration by) {
     processes.forEach(each -> each.shiftClock(by));

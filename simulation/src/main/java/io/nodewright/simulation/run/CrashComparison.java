@@ -2,7 +2,7 @@ package io.nodewright.simulation.run;
 
 import io.nodewright.simulation.chance.Dice;
 import io.nodewright.simulation.invariant.Findings;
-import io.nodewright.simulation.operator.Protections;
+import io.nodewright.simulation.mutant.Protections;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.operator.WritePlan.Fate;
 import io.nodewright.simulation.scenario.Scenario;

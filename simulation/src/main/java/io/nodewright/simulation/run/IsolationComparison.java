@@ -4,7 +4,7 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.simulation.chance.Dice;
 import io.nodewright.simulation.invariant.Findings;
-import io.nodewright.simulation.operator.Protections;
+import io.nodewright.simulation.mutant.Protections;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Deed;
 import io.nodewright.simulation.scenario.Disturbance;

@@ -1,7 +1,7 @@
 package io.nodewright.simulation.run;
 
-import io.nodewright.simulation.operator.Protection;
-import io.nodewright.simulation.operator.Protections;
+import io.nodewright.simulation.mutant.Protection;
+import io.nodewright.simulation.mutant.Protections;
 import io.nodewright.simulation.scenario.Mix;
 import java.util.List;
 import java.util.Set;

@@ -21,7 +21,7 @@ final class ProgressLine implements AutoCloseable {
   ProgressLine(Consumer<String> lines, long all) {
     this.lines = lines;
     this.all = all;
-    this.speaker = Thread.ofVirtual().name("progress").start(this::speak);
+    this.speaker = Thread.ofPlatform().daemon().name("progress").start(this::speak);
   }
 
   /// A seed is through.

@@ -5,9 +5,9 @@ import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.invariant.Findings;
 import io.nodewright.simulation.invariant.Invariants;
 import io.nodewright.simulation.invariant.Settlement;
+import io.nodewright.simulation.mutant.Protections;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.node.Machine;
-import io.nodewright.simulation.operator.Protections;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.operator.Writer;
 import io.nodewright.simulation.scenario.Disturbance;
@@ -17,6 +17,7 @@ import io.nodewright.simulation.time.Agenda;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +77,10 @@ public final class Run {
   /// @param chronicle told of everything
   public static Outcome of(
       Scenario scenario, Protections protections, WritePlan plan, Chronicle chronicle) {
-    return new Run(scenario, protections, plan, chronicle).run();
+    // Between virtual threads, switching to a coroutine needs no kernel context switch.
+    return CompletableFuture.supplyAsync(
+            () -> new Run(scenario, protections, plan, chronicle).run(), Thread::startVirtualThread)
+        .join();
   }
 
   private Outcome run() {
@@ -92,6 +96,8 @@ public final class Run {
       }
     } catch (RuntimeException bug) {
       findings.violated("no-bug", world.agenda().now(), Bug.shown(bug));
+    } finally {
+      world.operators().stop();
     }
     chronicle.ended(world.agenda().now());
     return new Outcome(

@@ -1,6 +1,6 @@
 package io.nodewright.simulation.run;
 
-import io.nodewright.simulation.operator.Protections;
+import io.nodewright.simulation.mutant.Protections;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Scenario;

@@ -1,6 +1,6 @@
 package io.nodewright.simulation.run;
 
-import io.nodewright.simulation.operator.Protection;
+import io.nodewright.simulation.mutant.Protection;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Mix;
 import io.nodewright.simulation.scenario.Scenario;
@@ -46,6 +46,9 @@ public final class SimulateMain {
 
   /// Ends the process with 0 when all seeds held, 1 on a violation, 2 on wrong use.
   public static void main(String[] arguments) {
+    // The controller's log lines would carry wall-clock times and mix all seeds.
+    System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+    System.setProperty("slf4j.internal.verbosity", "WARN");
     System.exit(new SimulateMain(System.out).run(List.of(arguments)));
   }
 

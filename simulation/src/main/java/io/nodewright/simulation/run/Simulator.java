@@ -1,6 +1,6 @@
 package io.nodewright.simulation.run;
 
-import io.nodewright.simulation.operator.Protections;
+import io.nodewright.simulation.mutant.Protections;
 import io.nodewright.simulation.scenario.Mix;
 import java.util.ArrayList;
 import java.util.List;

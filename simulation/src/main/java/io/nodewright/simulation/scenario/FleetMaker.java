@@ -29,8 +29,7 @@ final class FleetMaker {
   static final String POLICY = "careful";
 
   private static final List<String> NODE_WRIGHTS = List.of("alpha", "beta", "gamma");
-  private static final List<String> PACKAGES =
-      List.of("aide", "bolt", "cuda", "disk", "edge", "fans", "grub", "host");
+  private static final List<String> PACKAGES = List.of("aide", "bolt", "cuda", "disk");
   private static final List<Integer> BUDGETS = List.of(0, 1, 2, 3, -1, -25, -50, -99);
 
   private final Dice dice;

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
+import io.nodewright.api.v1alpha1.PackageDefinition;
+import io.nodewright.api.value.Absent;
 import io.nodewright.simulation.chance.Dice;
 import io.nodewright.simulation.controller.Workload;
 import java.time.Duration;
@@ -16,6 +18,7 @@ import java.util.Map;
 final class InterruptMaker {
 
   private static final Duration FIRST = Duration.ofMillis(500);
+  private static final String FILE = "a.conf";
 
   private final Dice dice;
   private final Scenario of;
@@ -28,9 +31,11 @@ final class InterruptMaker {
   Scenario scenario() {
     List<Disturbance> all = new ArrayList<>(of.disturbances());
     int next = all.stream().mapToInt(Disturbance::id).max().orElse(-1) + 1;
-    for (Disturbance each : disturbances(next)) {
-      all.add(each);
+    for (Deed edit : configEdits()) {
+      Duration at = dice.between(FIRST, of.calm(), "edit at", next);
+      all.add(new Disturbance.Act(next++, at, edit));
     }
+    all.addAll(disturbances(next));
     all.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
     return new Scenario(
         of.seed(),
@@ -78,11 +83,7 @@ final class InterruptMaker {
         SpecDraft.withPackages(
             from.getSpec(),
             packages -> {
-              packages.replaceAll(
-                  (key, definition) ->
-                      dice.roll(3, "interrupts", name, key) == 0
-                          ? definition
-                          : PackageDraft.of(definition).interrupt(type(name, key)).definition());
+              packages.replaceAll((key, definition) -> interrupting(name, key, definition));
               return packages;
             });
     NodeWright to = new NodeWright();
@@ -97,6 +98,38 @@ final class InterruptMaker {
                     .build(),
             drain(name)));
     return to;
+  }
+
+  private PackageDefinition interrupting(String name, String key, PackageDefinition definition) {
+    PackageDraft draft = PackageDraft.of(definition);
+    if (dice.roll(3, "interrupts", name, key) > 0) {
+      draft.interrupt(type(name, key));
+    }
+    if (hasConfigInterrupt(name, key, definition)) {
+      draft.configInterrupt(FILE, type(name, key + FILE));
+    }
+    return draft.definition();
+  }
+
+  private boolean hasConfigInterrupt(String name, String key, PackageDefinition definition) {
+    return Absent.map(definition.configMap()).containsKey(FILE)
+        && dice.roll(2, "config interrupt", name, key) == 0;
+  }
+
+  /// An edit of each file that has an interrupt.
+  private List<Deed> configEdits() {
+    List<Deed> edits = new ArrayList<>();
+    for (NodeWright each : of.nodeWrights()) {
+      String name = each.getMetadata().getName();
+      Absent.map(each.getSpec().packages())
+          .forEach(
+              (key, definition) -> {
+                if (hasConfigInterrupt(name, key, definition)) {
+                  edits.add(new Deed.ChangeConfig(name, key, FILE, "edited"));
+                }
+              });
+    }
+    return edits;
   }
 
   private String type(String name, String key) {

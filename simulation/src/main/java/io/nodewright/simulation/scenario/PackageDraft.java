@@ -19,6 +19,7 @@ public final class PackageDraft {
   private @Nullable InterruptDefinition interrupt;
   private @Nullable Map<String, String> dependsOn;
   private @Nullable Map<String, String> configMap;
+  private @Nullable Map<String, InterruptDefinition> configInterrupts;
   private @Nullable List<EnvVar> env;
   private @Nullable String stageTimeout;
   private @Nullable UninstallSettings uninstall;
@@ -42,6 +43,7 @@ public final class PackageDraft {
     draft.interrupt = from.interrupt();
     draft.dependsOn = from.dependsOn();
     draft.configMap = from.configMap();
+    draft.configInterrupts = from.configInterrupts();
     draft.env = from.env();
     draft.stageTimeout = from.stageTimeout();
     draft.uninstall = from.uninstall();
@@ -70,8 +72,18 @@ public final class PackageDraft {
   ///
   /// @param type as in a spec; a `service` restarts one unit
   public PackageDraft interrupt(String type) {
-    interrupt = new InterruptDefinition(type, type.equals("service") ? List.of("unit") : null);
+    interrupt = interruptOf(type);
     return this;
+  }
+
+  /// Sets the interrupt that follows a change of one config file.
+  public PackageDraft configInterrupt(String file, String type) {
+    configInterrupts = Map.of(file, interruptOf(type));
+    return this;
+  }
+
+  private static InterruptDefinition interruptOf(String type) {
+    return new InterruptDefinition(type, type.equals("service") ? List.of("unit") : null);
   }
 
   /// Changes the dependencies.
@@ -115,7 +127,7 @@ public final class PackageDraft {
         interrupt,
         dependsOn,
         configMap,
-        null,
+        configInterrupts,
         env,
         null,
         null,

@@ -4,22 +4,20 @@ import io.nodewright.simulation.chance.Dice;
 import java.time.Duration;
 import java.util.List;
 
-/// How much there is in a scenario. Of 200 seeds about 192 are tiny, seven small and one medium,
-/// and one in 5,000 is large: what a tiny one can find it finds for a hundredth of the cost of a
-/// large one.
+/// How large a scenario is. Most have enough nodes and NodeWrights for budgets and order to matter.
 public enum Size {
-  /// One or two nodes, one NodeWright.
+  /// One or two nodes and one NodeWright, so that all faults hit the same objects.
   TINY,
-  /// One to three nodes, one or two NodeWrights.
+  /// Three to five nodes and up to three NodeWrights.
   SMALL,
-  /// Two to five nodes, up to three NodeWrights.
+  /// Six to twelve nodes and up to three NodeWrights.
   MEDIUM,
-  /// Up to fifty nodes, eight packages and three NodeWrights.
+  /// Up to fifty nodes, four packages each for up to three NodeWrights.
   LARGE;
 
-  private static final int LARGE_IN = 5_000;
-  private static final int MEDIUM_IN = 200;
-  private static final int SMALL_IN = 30;
+  private static final int LARGE_IN = 2_000;
+  private static final int MEDIUM_IN = 10;
+  private static final int TINY_IN = 6;
 
   static Size of(Dice dice) {
     if (dice.roll(LARGE_IN, "large") == 0) {
@@ -28,16 +26,16 @@ public enum Size {
     if (dice.roll(MEDIUM_IN, "medium") == 0) {
       return MEDIUM;
     }
-    return dice.roll(SMALL_IN, "small") == 0 ? SMALL : TINY;
+    return dice.roll(TINY_IN, "tiny") == 0 ? TINY : SMALL;
   }
 
   int nodes(Dice dice) {
     return dice.pick(
         switch (this) {
           case TINY -> List.of(1, 1, 2);
-          case SMALL -> List.of(1, 2, 2, 3);
-          case MEDIUM -> List.of(2, 3, 4, 5);
-          case LARGE -> List.of(8, 10, 12, 16, 20, 30, 50);
+          case SMALL -> List.of(3, 3, 3, 4, 5);
+          case MEDIUM -> List.of(6, 6, 8, 12);
+          case LARGE -> List.of(16, 20, 30, 50);
         },
         "nodes");
   }
@@ -46,8 +44,7 @@ public enum Size {
     return dice.pick(
         switch (this) {
           case TINY -> List.of(1);
-          case SMALL -> List.of(1, 1, 1, 2);
-          case MEDIUM -> List.of(1, 1, 2, 3);
+          case SMALL, MEDIUM -> List.of(1, 1, 2, 2, 2, 2, 2, 3);
           case LARGE -> List.of(1, 2, 3);
         },
         "n");
@@ -56,10 +53,9 @@ public enum Size {
   int packages(Dice dice, int nodeWright) {
     return dice.pick(
         switch (this) {
-          case TINY -> List.of(1, 1, 1, 2);
-          case SMALL -> List.of(1, 1, 2, 3);
-          case MEDIUM -> List.of(1, 2, 3, 4);
-          case LARGE -> List.of(2, 4, 6, 8);
+          case TINY -> List.of(1, 2, 3, 4);
+          case SMALL, MEDIUM -> List.of(1, 1, 1, 2);
+          case LARGE -> List.of(2, 3, 4);
         },
         "packages",
         nodeWright);
@@ -69,8 +65,8 @@ public enum Size {
   Duration calm(Dice dice) {
     return switch (this) {
       case TINY -> dice.between(Duration.ofSeconds(20), Duration.ofMinutes(2), "calm");
-      case SMALL -> dice.between(Duration.ofMinutes(1), Duration.ofMinutes(5), "calm");
-      case MEDIUM, LARGE -> dice.between(Duration.ofMinutes(2), Duration.ofMinutes(9), "calm");
+      case SMALL -> dice.between(Duration.ofMinutes(1), Duration.ofMinutes(3), "calm");
+      case MEDIUM, LARGE -> dice.between(Duration.ofMinutes(2), Duration.ofMinutes(6), "calm");
     };
   }
 

@@ -82,8 +82,18 @@ public final class ApiFailure extends RuntimeException {
   }
 
   static ApiFailure invalid(Kind<?> kind, String name, String why) {
-    return new ApiFailure(
-        422, "Invalid", "%s \"%s\" is invalid: %s".formatted(kind.name(), name, why));
+    String message = "%s \"%s\" is invalid: %s".formatted(kind.name(), name, why);
+    String field = why.split(":", 2)[0];
+    Status status =
+        new StatusBuilder()
+            .withCode(422)
+            .withMessage(message)
+            .withNewDetails()
+            .withKind(kind.name())
+            .addNewCause(field, why, "FieldValueInvalid")
+            .endDetails()
+            .build();
+    return new ApiFailure(422, "Invalid", message, status);
   }
 
   /// What admission answers that does not want it.

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The API server with its store. Every operation is immediate, at the agenda's time; what lies
-/// between it and a client is a [RequestLine], and a [WatchLine] between it and a subscriber.
+/// The API server with its store. Every operation is immediate, at the agenda's time; its clients
+/// add latency and faults.
 ///
 /// What holds: each stored change makes one resource version, from one counter for all objects; a
 /// write that changes nothing makes none and is told to nobody. Names are unique in a kind. An

@@ -166,6 +166,17 @@ public final class Kind<T extends HasMetadata> {
     this.generations = generations;
   }
 
+  /// The kind of a Java type.
+  @SuppressWarnings("unchecked") // the types are compared
+  public static <T extends HasMetadata> Kind<T> of(Class<? extends HasMetadata> type) {
+    for (Kind<?> kind : ALL) {
+      if (kind.type == type) {
+        return (Kind<T>) kind;
+      }
+    }
+    throw new IllegalStateException("the simulated API server does not store " + type.getName());
+  }
+
   /// Its name, such as `Job`.
   public String name() {
     return name;

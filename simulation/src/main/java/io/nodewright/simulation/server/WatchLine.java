@@ -110,10 +110,15 @@ public final class WatchLine<T extends HasMetadata> {
     onTheWay.clear();
     lastDelivery = agenda.now();
     subscription = server.subscribe(kind, this::changed);
-    listener.listed(server.list(kind), server.version());
+    listener.listed(
+        server.list(kind).stream().filter(listener::selects).toList(), server.version());
   }
 
   private void changed(Change<T> change) {
+    T before = change.before();
+    if (!listener.selects(change.object()) && (before == null || !listener.selects(before))) {
+      return;
+    }
     WatchFate fate =
         faults.watch(
             new WatchFacts(subscriber, kind.name(), change.name(), change.number(), agenda.now()));
@@ -182,6 +187,9 @@ public final class WatchLine<T extends HasMetadata> {
 
   /// Who is told.
   public interface Listener<T extends HasMetadata> {
+    /// Whether the watch covers this object.
+    boolean selects(T object);
+
     /// All objects there are, or seem to be; what was told before and is not among them is gone.
     ///
     /// @param version the list's resource version

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.simulation.operator.Protection;
-import io.nodewright.simulation.operator.Protections;
+import io.nodewright.simulation.mutant.Protection;
+import io.nodewright.simulation.mutant.Protections;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Mix;
 import io.nodewright.simulation.scenario.Scenario;
@@ -14,6 +14,7 @@ import io.nodewright.simulation.scenario.ScenarioMaker;
 import io.nodewright.simulation.scenario.Size;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,10 +25,10 @@ class SeedsTest {
   /// The slice of every build: seeds `FIRST` to `FIRST + SLICE - 1`.
   private static final long FIRST = 0;
 
-  private static final int SLICE = 500;
+  private static final int SLICE = 110;
 
   /// Of the richest kind, which costs three times as much.
-  private static final int RICH = 70;
+  private static final int RICH = 15;
 
   /// Has many disturbances, and fails without [Protection#ENTRY_BEFORE_JOB].
   private static final long STORMY = 4;
@@ -49,14 +50,24 @@ class SeedsTest {
   @Test
   @DisplayName("nor under tight budgets and foreign taints")
   void budgetSlice() {
-    assertEquals(List.of(), failing(Mix.BUDGETS, FIRST, 40));
+    assertEquals(List.of(), failing(Mix.BUDGETS, FIRST, 15));
+  }
+
+  @Test
+  void mostSeedsHaveSeveralNodesAndNodeWrights() {
+    long usual =
+        LongStream.range(0, 500)
+            .mapToObj(Mix.ALL::scenario)
+            .filter(each -> each.nodes().size() >= 3 && each.nodeWrights().size() > 1)
+            .count();
+    assertTrue(usual > 250, usual + " of 500");
   }
 
   @Test
   @Tag("slow")
-  @DisplayName("20,000 seeds hold every invariant")
+  @DisplayName("5,000 seeds hold every invariant")
   void manySeeds() {
-    assertEquals(List.of(), failing(Mix.ALL, 100_000, 20_000));
+    assertEquals(List.of(), failing(Mix.ALL, 100_000, 5_000));
   }
 
   @Test

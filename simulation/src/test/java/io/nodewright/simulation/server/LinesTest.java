@@ -1,14 +1,11 @@
 package io.nodewright.simulation.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
-import io.nodewright.simulation.fault.RequestFacts;
-import io.nodewright.simulation.fault.RequestFate;
 import io.nodewright.simulation.fault.WatchFacts;
 import io.nodewright.simulation.fault.WatchFate;
 import io.nodewright.simulation.time.Agenda;
@@ -32,16 +29,10 @@ class LinesTest implements FaultPlan {
   private final List<String> told = new ArrayList<>();
   private final Map<Integer, WatchFate> fates = new HashMap<>();
   private int changes;
-  private RequestFate request = RequestFate.QUICK;
 
   @Override
   public WatchFate watch(WatchFacts change) {
     return fates.getOrDefault(changes++, new WatchFate.Delivered(LAG));
-  }
-
-  @Override
-  public RequestFate request(RequestFacts facts) {
-    return request;
   }
 
   @Test
@@ -116,55 +107,6 @@ class LinesTest implements FaultPlan {
     assertEquals(List.of("list []"), told);
   }
 
-  @Test
-  void aLostAnswerLeavesTheWriteStored() {
-    request = new RequestFate.AnswerLost(LAG, Duration.ofSeconds(1));
-    send();
-    assertEquals(List.of("no answer"), told);
-    assertTrue(server.get(Kind.NODE, "a").isPresent());
-  }
-
-  @Test
-  void aRequestThatNeverArrivesOrIsRefusedStoresNothing() {
-    request = new RequestFate.NeverArrived(LAG);
-    send();
-    request = new RequestFate.Refused(LAG, 503);
-    send();
-    assertEquals(List.of("no answer", "503"), told);
-    assertTrue(server.get(Kind.NODE, "a").isEmpty());
-  }
-
-  @Test
-  void aRequestOfADeadClientStillArrives() {
-    RequestLine line = new RequestLine(agenda, client, this, counts);
-    send(line);
-    line.die();
-    all();
-    assertEquals(List.of(), told);
-    assertTrue(server.get(Kind.NODE, "a").isPresent());
-  }
-
-  private void send() {
-    send(new RequestLine(agenda, client, this, counts));
-    all();
-  }
-
-  private void send(RequestLine line) {
-    line.send(
-        "create",
-        "Node",
-        "a",
-        by -> by.create(Kind.NODE, aNode("a")),
-        answer ->
-            told.add(
-                switch (answer) {
-                  case RequestLine.Answer.Given<Node> _ -> "given";
-                  case RequestLine.Answer.Failed<Node>(ApiFailure failure) ->
-                      Integer.toString(failure.code());
-                  case RequestLine.Answer.None<Node> _ -> "no answer";
-                }));
-  }
-
   private WatchLine<Node> watch() {
     return WatchLine.open(
         agenda,
@@ -174,6 +116,11 @@ class LinesTest implements FaultPlan {
         this,
         counts,
         new WatchLine.Listener<>() {
+          @Override
+          public boolean selects(Node node) {
+            return true;
+          }
+
           @Override
           public void listed(List<Node> all, long version) {
             told.add("list " + all.stream().map(node -> node.getMetadata().getName()).toList());

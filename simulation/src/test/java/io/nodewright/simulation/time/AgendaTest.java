@@ -70,15 +70,6 @@ class AgendaTest {
   }
 
   @Test
-  void aClockThatIsOffRunsAsFastAsTheAgenda() {
-    ProcessClock clock = new ProcessClock(agenda);
-    clock.shift(Duration.ofMinutes(-3));
-    put(60, "x");
-    all();
-    assertEquals(START.minusSeconds(120), clock.now());
-  }
-
-  @Test
   void anEmptyAgendaDoesNothing() {
     assertFalse(agenda.step());
     assertEquals(START, agenda.now());

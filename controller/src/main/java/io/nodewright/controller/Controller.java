@@ -1,0 +1,156 @@
+package io.nodewright.controller;
+
+import io.nodewright.api.seen.WatchedPods;
+import io.nodewright.controller.action.ActionPerformer;
+import io.nodewright.controller.action.ActionRunner;
+import io.nodewright.controller.action.Refusals;
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.cache.InitialSync;
+import io.nodewright.controller.cache.JobReads;
+import io.nodewright.controller.cache.LiveReads;
+import io.nodewright.controller.cache.MissingObjects;
+import io.nodewright.controller.cache.PodCaches;
+import io.nodewright.controller.cache.SnapshotReader;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.controller.port.WriteFence;
+import io.nodewright.controller.publish.EventWriter;
+import io.nodewright.controller.publish.OrphanEvents;
+import io.nodewright.controller.publish.RefusalEvents;
+import io.nodewright.controller.publish.StatusWriter;
+import io.nodewright.controller.reconcile.Planner;
+import io.nodewright.controller.reconcile.ReconcileHooks;
+import io.nodewright.controller.reconcile.Reconciler;
+import io.nodewright.controller.reconcile.Watchdog;
+import io.nodewright.controller.reconcile.WorkQueue;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+
+/// One replica's controller. The surrounding program elects the leader and supplies a reconcile
+/// loop, which watches NodeWrights into [#caches] and calls [#reconcile].
+public final class Controller {
+  private final KubeApi api;
+  private final String namespace;
+  private final WriteFence fence;
+  private final Watchdog watchdog;
+  private final WorkQueue queue;
+  private final Caches caches;
+  private final InitialSync initialSync;
+  private final WatchedPods pods;
+  private final EventWriter events;
+  private final ActionRunner runner;
+  private final Reconciler reconciler;
+  private volatile boolean synced;
+  private volatile boolean stopping;
+
+  /// Wires the parts. Nothing runs and nothing is sent yet.
+  ///
+  /// @param fence open while this replica leads; the same one that `api` checks
+  public Controller(
+      KubeApi api,
+      Scheduler scheduler,
+      WriteFence fence,
+      ControllerSettings settings,
+      Planner planner,
+      ReconcileHooks hooks) {
+    this.api = api;
+    this.fence = fence;
+    namespace = settings.jobs().namespace();
+    watchdog = new Watchdog(scheduler::nanoTime, settings.stallTimeout());
+    queue = new WorkQueue(scheduler, watchdog);
+    LiveReads liveReads = new LiveReads(scheduler, queue::wakeAll);
+    caches = new Caches(queue, new MissingObjects(api, namespace, liveReads, this::caches));
+    initialSync =
+        new InitialSync(new JobReads(api, namespace, this::caches), liveReads, fence::term);
+    pods = new WatchedPods(new PodCaches(api, namespace), queue, scheduler);
+    events = new EventWriter(api, scheduler, settings.instance());
+    Refusals refusals = new Refusals(scheduler, new RefusalEvents(events, caches));
+    StatusWriter statuses = new StatusWriter(api, scheduler, caches, queue);
+    ActionPerformer performer =
+        new ActionPerformer(
+            api, scheduler, caches, pods, refusals, settings.jobs(), statuses, events);
+    runner = new ActionRunner(performer, scheduler, queue, hooks::internalError);
+    reconciler =
+        new Reconciler(
+            planner,
+            caches,
+            new SnapshotReader(settings.engine(), caches, pods),
+            runner,
+            refusals,
+            pods,
+            new OrphanEvents(events::record, scheduler),
+            statuses,
+            hooks,
+            queue,
+            watchdog,
+            this::active,
+            scheduler);
+  }
+
+  /// Connects the reconcile loop.
+  ///
+  /// @param enqueue asks the loop to reconcile a NodeWright
+  /// @param executor the executor on which the loop reconciles
+  public void connect(Consumer<String> enqueue, Executor executor) {
+    queue.connect(() -> caches.nodeWrights().views().keySet(), enqueue, executor);
+  }
+
+  /// Starts watching everything but NodeWrights. The result completes when these caches have
+  /// synced.
+  public CompletableFuture<Void> startWatches() {
+    return caches.watch(api, namespace);
+  }
+
+  /// Allows reconciles. Call it when all caches have synced, that of NodeWrights included.
+  public void cachesSynced() {
+    synced = true;
+    queue.wakeAll();
+  }
+
+  /// Call it each time the fence opens. Reconciles resume once the last leader's Jobs are cached.
+  public void startedLeading() {
+    initialSync.begin();
+  }
+
+  /// Reconciles a NodeWright without blocking, and returns when to requeue it, if at all.
+  public Optional<Duration> reconcile(String nodeWright) {
+    return reconciler.reconcile(nodeWright);
+  }
+
+  /// Requests a reconcile of every NodeWright.
+  public void enqueueAll() {
+    queue.wakeAll();
+  }
+
+  /// Whether this replica leads and knows enough of the cluster to decide.
+  public boolean active() {
+    return synced && !stopping && fence.isOpen() && initialSync.done();
+  }
+
+  /// Whether the reconcile loop is idle or making progress.
+  public boolean healthy() {
+    return watchdog.healthy();
+  }
+
+  /// The caches. Whoever else writes to the cluster must store the responses here.
+  public Caches caches() {
+    return caches;
+  }
+
+  /// The depth of each queue, by its name in the `workqueue_depth` metric.
+  public Map<String, IntSupplier> queueDepths() {
+    return Map.of("passes", queue::waiting, "writes", runner::running, "events", events::waiting);
+  }
+
+  /// Starts no further reconcile or action, and waits up to `timeout` for requests in flight.
+  public void stop(Duration timeout) throws InterruptedException {
+    stopping = true;
+    runner.stop(timeout);
+    pods.close();
+  }
+}

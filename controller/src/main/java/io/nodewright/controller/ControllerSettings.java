@@ -1,0 +1,14 @@
+package io.nodewright.controller;
+
+import io.nodewright.api.job.JobSettings;
+import io.nodewright.engine.snapshot.EngineSettings;
+import java.time.Duration;
+
+/// The settings of a [Controller].
+///
+/// @param engine what decisions depend on
+/// @param jobs what Jobs and ConfigMaps are built from
+/// @param instance this replica's name in events
+/// @param stallTimeout how long reconciles may make no progress before the replica is unhealthy
+public record ControllerSettings(
+    EngineSettings engine, JobSettings jobs, String instance, Duration stallTimeout) {}

@@ -1,0 +1,227 @@
+package io.nodewright.controller.action;
+
+import io.nodewright.api.seen.Alarm;
+import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.engine.Decision;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.NodeActions;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/// Runs the lists of decisions, each on a virtual thread of its own, and wakes passes as they end.
+/// Nothing waits for them: a node whose list runs is [#busyNodes], and nothing new is decided for
+/// it.
+public final class ActionRunner {
+
+  private static final ActionSequence.Result NOTHING_DONE =
+      new ActionSequence.Result.Completed(false);
+  private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
+
+  private final Performer performer;
+  private final RequestGate gate;
+  private final Scheduler scheduler;
+  private final Alarm queue;
+  private final Consumer<RuntimeException> internalErrors;
+  private final Map<Target, String> running = new HashMap<>();
+  private final Map<Target, Integer> failures = new HashMap<>();
+  private final Set<Target> awaited = new HashSet<>();
+  private long sequences;
+  private volatile boolean stopping;
+
+  /// @param performer performs single actions
+  /// @param queue woken as lists end
+  /// @param internalErrors receives unexpected exceptions, after they are logged
+  public ActionRunner(
+      Performer performer,
+      Scheduler scheduler,
+      Alarm queue,
+      Consumer<RuntimeException> internalErrors) {
+    this.performer = performer;
+    this.gate = RequestGate.standard(scheduler);
+    this.scheduler = scheduler;
+    this.queue = queue;
+    this.internalErrors = internalErrors;
+  }
+
+  /// Starts the lists of a decision; returns at once. A list for a place whose earlier list still
+  /// runs is dropped: it was decided without what that one does, and its end wakes a pass.
+  public void start(Decision decision) {
+    String nodeWright = decision.nodeWright();
+    for (NodeActions sequence : decision.nodes()) {
+      Priority.Level level = sequence.atWork() ? Priority.Level.IN_PROGRESS : Priority.Level.NEW;
+      start(new Target.OfNode(sequence.node()), nodeWright, level, sequence.actions());
+    }
+    if (!decision.own().isEmpty()) {
+      start(new Target.OfNodeWright(nodeWright), nodeWright, Priority.Level.OWN, decision.own());
+    }
+  }
+
+  /// How many lists run or wait for their turn.
+  public synchronized int running() {
+    return running.size();
+  }
+
+  /// Nodes whose list runs, each with the NodeWright that it is of.
+  public synchronized SortedMap<String, String> busyNodes() {
+    SortedMap<String, String> busy = new TreeMap<>();
+    running.forEach(
+        (target, nodeWright) -> {
+          switch (target) {
+            case Target.OfNode(String node) -> busy.put(node, nodeWright);
+            case Target.OfNodeWright _ -> {}
+          }
+        });
+    return busy;
+  }
+
+  /// Whether the list that is about the NodeWright itself runs. Its end then wakes that NodeWright:
+  /// nothing is decided on a status that is being written.
+  public synchronized boolean ownSequenceRunning(String nodeWright) {
+    Target target = new Target.OfNodeWright(nodeWright);
+    if (!running.containsKey(target)) {
+      return false;
+    }
+    awaited.add(target);
+    return true;
+  }
+
+  /// Lets requests in flight end and begins no other.
+  ///
+  /// @param bound how long this waits for them
+  public void stop(Duration bound) throws InterruptedException {
+    stopping = true;
+    long end = scheduler.nanoTime() + bound.toNanos();
+    synchronized (this) {
+      while (!running.isEmpty()) {
+        long left = TimeUnit.NANOSECONDS.toMillis(end - scheduler.nanoTime());
+        if (left <= 0) {
+
+          return;
+        }
+        wait(left);
+      }
+    }
+  }
+
+  private synchronized void start(
+      Target target, String nodeWright, Priority.Level level, List<Action> actions) {
+    if (stopping || running.containsKey(target)) {
+      return;
+    }
+    Priority priority = new Priority(level, sequences++);
+    ActionSequence sequence =
+        new ActionSequence(performer, gate, scheduler, () -> stopping, priority, actions);
+    running.put(target, nodeWright);
+    scheduler.spawn(() -> run(target, nodeWright, sequence));
+  }
+
+  private void run(Target target, String nodeWright, ActionSequence sequence) {
+    boolean wake = true;
+    try {
+      ActionSequence.Result result = sequence.run();
+      wake = !result.equals(NOTHING_DONE);
+      scheduler.sleep(ended(target, nodeWright, result));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      // A bug of ours: it stays with this place, and is tried again like a refusal.
+      log(LOG.atError().setCause(e), target, nodeWright)
+          .log("action failed with an internal error; retrying with back-off");
+      internalErrors.accept(e);
+      coolDown(target);
+    } finally {
+      finished(target, nodeWright, wake);
+    }
+  }
+
+  /// Says how a list ended.
+  ///
+  /// @return how long its place stays busy all the same, so that nothing is tried in a hot loop
+  private Duration ended(Target target, String nodeWright, ActionSequence.Result result) {
+    return switch (result) {
+      case ActionSequence.Result.Completed _ -> forget(target);
+      case ActionSequence.Result.Held(Action action, String why) -> {
+        log(LOG.atDebug(), target, nodeWright)
+            .addKeyValue("error", why)
+            .log("{} was deferred", action.getClass().getSimpleName());
+        yield forget(target);
+      }
+      case ActionSequence.Result.Failed(Action action, Failure failure) -> {
+        boolean unusual = failure.kind() == Failure.Kind.REFUSED;
+        log(unusual ? LOG.atWarn() : LOG.atDebug(), target, nodeWright)
+            .addKeyValue("error", failure.message())
+            .log("{} was {}", action.getClass().getSimpleName(), unusual ? "refused" : "dropped");
+        yield failure.kind() == Failure.Kind.NOT_LEADING ? Duration.ZERO : backOff(target);
+      }
+    };
+  }
+
+  private synchronized Duration forget(Target target) {
+    failures.remove(target);
+    return Duration.ZERO;
+  }
+
+  /// Nothing after a first failure, since what failed was read anew; then longer each time.
+  private synchronized Duration backOff(Target target) {
+    int count = failures.merge(target, 1, Integer::sum);
+    if (count == 1) {
+      return Duration.ZERO;
+    }
+    long ceiling = Math.min(30_000, 500L << Math.min(count, 6));
+    return scheduler.jitter(Duration.ofMillis(ceiling));
+  }
+
+  private void coolDown(Target target) {
+    try {
+      backOff(target);
+      scheduler.sleep(backOff(target));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void finished(Target target, String nodeWright, boolean wake) {
+    boolean reconcileWaits;
+    synchronized (this) {
+      running.remove(target);
+      reconcileWaits = awaited.remove(target);
+      notifyAll();
+    }
+    if (stopping) {
+      return;
+    }
+    if (wake) {
+      queue.wakeAll(); // others may have left the node alone while it was busy
+    } else if (reconcileWaits) {
+      queue.wake(nodeWright);
+    }
+  }
+
+  private static LoggingEventBuilder log(
+      LoggingEventBuilder line, Target target, String nodeWright) {
+    LoggingEventBuilder named = line.addKeyValue("nodewright", nodeWright);
+    return switch (target) {
+      case Target.OfNode(String node) -> named.addKeyValue("node", node);
+      case Target.OfNodeWright _ -> named;
+    };
+  }
+
+  /// What a list is for; one at a time each.
+  private sealed interface Target {
+    record OfNode(String node) implements Target {}
+
+    record OfNodeWright(String name) implements Target {}
+  }
+}

@@ -1,0 +1,139 @@
+package io.nodewright.controller.action;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.engine.action.Action;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/// One list, from its first action to its last or to the first that fails.
+final class ActionSequence {
+
+  /// Tries of a request that a busy API server did not take, before the list ends: 9 s or so.
+  private static final int MAX_ATTEMPTS = 8;
+
+  private final Performer performer;
+  private final RequestGate gate;
+  private final Scheduler scheduler;
+  private final BooleanSupplier stopping;
+  private final Priority priority;
+  private final List<Action> actions;
+
+  ActionSequence(
+      Performer performer,
+      RequestGate gate,
+      Scheduler scheduler,
+      BooleanSupplier stopping,
+      Priority priority,
+      List<Action> actions) {
+    this.performer = performer;
+    this.gate = gate;
+    this.scheduler = scheduler;
+    this.stopping = stopping;
+    this.priority = priority;
+    this.actions = actions;
+  }
+
+  /// Runs the list.
+  ///
+  /// @return how it ended; nothing of it is decided on before this returns
+  /// @throws InterruptedException when the process ends
+  Result run() throws InterruptedException {
+    SequenceContext context = new SequenceContext(actions);
+    boolean changed = false;
+    for (Action action : actions) {
+      if (stopping.getAsBoolean()) {
+        return new Result.Failed(action, Failure.NOT_LEADING);
+      }
+      Result result = untilAnswered(action, context);
+      switch (result) {
+        case Result.Completed done -> changed |= done.changed();
+        case Result.Held _ -> {
+          return result;
+        }
+        case Result.Failed failed -> {
+          reread(failed);
+          return result;
+        }
+      }
+    }
+    return new Result.Completed(changed);
+  }
+
+  private Result untilAnswered(Action action, SequenceContext context) throws InterruptedException {
+    for (int tries = 1; ; tries++) {
+      Failure failure;
+      boolean gated = performer.sendsAtOnce(action);
+      if (gated) {
+        gate.enter(priority);
+      }
+      try {
+        return switch (performer.perform(action, context)) {
+          case Outcome.Done(boolean changed) -> new Result.Completed(changed);
+          case Outcome.Ended(String why) -> new Result.Held(action, why);
+        };
+      } catch (FenceClosed e) {
+        failure = Failure.NOT_LEADING;
+      } catch (KubernetesClientException e) {
+        failure = Failure.of(e);
+      } finally {
+        if (gated) {
+          gate.leave();
+        }
+      }
+      if (failure.kind() != Failure.Kind.BUSY || tries == MAX_ATTEMPTS) {
+        return new Result.Failed(action, failure);
+      }
+      scheduler.sleep(longer(failure.retryAfter(), backOff(tries)));
+    }
+  }
+
+  /// Reads what a failed action was on, for as long as it takes: until then nothing is decided on
+  /// it.
+  private void reread(Result.Failed failed) throws InterruptedException {
+    boolean unknown =
+        switch (failed.failure().kind()) {
+          case PRECONDITION, UNANSWERED, BUSY -> true;
+          case REFUSED, NOT_LEADING -> false;
+        };
+    for (int tries = 1; unknown && !stopping.getAsBoolean(); tries++) {
+      gate.enter(priority);
+      try {
+        performer.reread(failed.action());
+        return;
+      } catch (KubernetesClientException e) {
+        if (Failure.of(e).kind() == Failure.Kind.REFUSED) {
+          return; // what may not be read is not decided on by what is written
+        }
+      } finally {
+        gate.leave();
+      }
+      scheduler.sleep(backOff(tries));
+    }
+  }
+
+  private Duration backOff(int tries) {
+    return scheduler.jitter(Duration.ofMillis(Math.min(5_000, 100L << Math.min(tries, 6))));
+  }
+
+  private static Duration longer(Duration left, Duration right) {
+    return left.compareTo(right) > 0 ? left : right;
+  }
+
+  /// How a list ended.
+  sealed interface Result {
+    /// With its last action.
+    ///
+    /// @param changed whether a pass may find something else than before
+    record Completed(boolean changed) implements Result {}
+
+    /// With an action that could not be done, for a reason that the next snapshot shows.
+    record Held(Action action, String why) implements Result {}
+
+    /// With a request that failed.
+    record Failed(Action action, Failure failure) implements Result {}
+  }
+}

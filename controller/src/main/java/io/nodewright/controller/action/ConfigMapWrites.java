@@ -1,0 +1,154 @@
+package io.nodewright.controller.action;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.Keys;
+import io.nodewright.api.Names;
+import io.nodewright.api.job.ConfigMapPatches;
+import io.nodewright.api.job.JobSettings;
+import io.nodewright.api.job.OurConfigMaps;
+import io.nodewright.api.job.Owner;
+import io.nodewright.api.value.Absent;
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Ref;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.engine.snapshot.Refusal;
+
+/// Writes on package ConfigMaps (03 §10.1, §11.1).
+final class ConfigMapWrites {
+
+  private final KubeApi api;
+  private final Deletions deletions;
+  private final Caches caches;
+  private final Refusals refusals;
+  private final OurConfigMaps builder;
+  private final String namespace;
+
+  ConfigMapWrites(KubeApi api, Caches caches, Refusals refusals, JobSettings settings) {
+    this.api = api;
+    this.deletions = new Deletions(api);
+    this.caches = caches;
+    this.refusals = refusals;
+    this.builder = new OurConfigMaps(settings);
+    this.namespace = settings.namespace();
+  }
+
+  Outcome create(Action.CreateConfigMap action) {
+    ConfigMap wanted = builder.ofPackage(action.owner(), action.spec());
+    JobKey claim = new JobKey(action.owner().name(), action.spec().ref(), Stage.APPLY, "");
+    Owner owner = new Owner(action.owner().name(), action.owner().uid());
+    String object = "ConfigMap " + wanted.getMetadata().getName();
+    try {
+      caches.configMaps().answered(api.create(wanted));
+      refusals.granted(claim);
+      return Outcome.DONE;
+    } catch (KubernetesClientException e) {
+      return switch (CreateFailure.answer(e)) {
+        case EXISTS -> existing(owner, wanted, claim, object, e);
+        case REFUSED -> {
+          String message = Failure.of(e).message();
+          refusals.refused(claim, Refusal.Kind.REJECTED, object, message);
+          yield new Outcome.Ended(message);
+        }
+        case OTHER -> throw e;
+      };
+    }
+  }
+
+  Outcome openGate(Action.OpenConfigGate action) {
+    return patch(action.seen(), PatchType.JSON_MERGE, ConfigMapPatches.openGate(action));
+  }
+
+  Outcome replace(Action.ReplaceConfigMap action) {
+    return patch(action.seen(), PatchType.JSON, ConfigMapPatches.replace(action));
+  }
+
+  /// What the API server refuses for good, such as data that is too large, is remembered like a
+  /// refused create: it is told, and tried again later (03 §10.1).
+  private Outcome patch(ConfigMapView seen, PatchType type, String body) {
+    JobKey claim = new JobKey(seen.nodeWright(), seen.ref(), Stage.APPLY, "");
+    try {
+      caches.configMaps().answered(api.patch(Ref.configMap(namespace, seen.name()), type, body));
+      refusals.granted(claim);
+      return Outcome.DONE;
+    } catch (KubernetesClientException e) {
+      Failure failure = Failure.of(e);
+      if (failure.kind() != Failure.Kind.REFUSED) {
+        throw e;
+      }
+      refusals.refused(claim, Refusal.Kind.REJECTED, "ConfigMap " + seen.name(), failure.message());
+      return new Outcome.Ended(failure.message());
+    }
+  }
+
+  Outcome delete(ConfigMapView seen) {
+    deletions.delete(Ref.configMap(namespace, seen.name()), seen.uid());
+    caches.configMaps().answeredGone(seen.name(), seen.uid());
+    return Outcome.DONE;
+  }
+
+  void reread(Action.CreateConfigMap action) {
+    String name = Names.packageConfigMap(action.owner().name(), action.spec().ref());
+    api.get(Ref.configMap(namespace, name)).ifPresent(caches.configMaps()::answered);
+  }
+
+  void reread(ConfigMapView seen) {
+    caches.configMaps().refresh(api, Ref.configMap(namespace, seen.name()), seen.uid());
+  }
+
+  private Outcome existing(
+      Owner owner,
+      ConfigMap wanted,
+      JobKey claim,
+      String object,
+      KubernetesClientException exists) {
+    // If it has just been deleted, the conflict is retried with back-off.
+    ConfigMap found =
+        api.get(Ref.configMap(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
+    return switch (owner.claimOn(found)) {
+      case OURS -> {
+        caches.configMaps().answered(found);
+        refusals.granted(claim);
+        yield Outcome.DONE;
+      }
+      case OUR_PREDECESSORS -> {
+        caches.configMaps().answered(found);
+        refusals.refused(
+            claim, Refusal.Kind.REJECTED, object, "the previous one has not been deleted yet");
+        yield new Outcome.Ended(
+            "a ConfigMap from a deleted NodeWright with the same name still exists");
+      }
+      case NOBODYS -> adopt(owner, found, claim, object);
+      case FOREIGN -> taken(claim, object);
+    };
+  }
+
+  /// One that carries our label is adopted (03 §11.1); any other is not touched.
+  private Outcome adopt(Owner owner, ConfigMap found, JobKey claim, String object) {
+    String label = Absent.map(found.getMetadata().getLabels()).get(Keys.NAME);
+    if (!owner.name().equals(label)) {
+      return taken(claim, object);
+    }
+    caches
+        .configMaps()
+        .answered(
+            api.patch(
+                Ref.configMap(namespace, found.getMetadata().getName()),
+                PatchType.JSON_MERGE,
+                ConfigMapPatches.adopt(found, owner)));
+    refusals.granted(claim);
+    return Outcome.DONE;
+  }
+
+  private Outcome taken(JobKey claim, String object) {
+    String message = "the name belongs to another owner";
+    refusals.refused(claim, Refusal.Kind.NAME_TAKEN, object, message);
+    return new Outcome.Ended(message);
+  }
+}

@@ -1,0 +1,45 @@
+package io.nodewright.controller.action;
+
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Ref;
+import java.net.HttpURLConnection;
+import java.util.Optional;
+
+/// Deletes objects under a UID precondition.
+final class Deletions {
+  private final KubeApi api;
+
+  Deletions(KubeApi api) {
+    this.api = api;
+  }
+
+  /// Returns the object while finalizers hold it, and empty once it is gone. Fails with 409 if
+  /// another object has the name.
+  <T extends HasMetadata> Optional<T> delete(Ref<T> ref, String uid) {
+    return send(ref, options(uid).build());
+  }
+
+  /// Like [#delete], but the name stays taken until the object's dependents are gone.
+  <T extends HasMetadata> Optional<T> deleteInForeground(Ref<T> ref, String uid) {
+    return send(ref, options(uid).withPropagationPolicy("Foreground").build());
+  }
+
+  private static DeleteOptionsBuilder options(String uid) {
+    return new DeleteOptionsBuilder().withNewPreconditions().withUid(uid).endPreconditions();
+  }
+
+  private <T extends HasMetadata> Optional<T> send(Ref<T> ref, DeleteOptions options) {
+    try {
+      return api.delete(ref, options);
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,166 @@
+package io.nodewright.controller.action;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.Names;
+import io.nodewright.api.job.InterruptJobs;
+import io.nodewright.api.job.JobPatches;
+import io.nodewright.api.job.JobSettings;
+import io.nodewright.api.job.JobViews;
+import io.nodewright.api.job.Owner;
+import io.nodewright.api.job.StageJobs;
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.cache.JobReads;
+import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Ref;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.InterruptJob;
+import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.snapshot.Refusal;
+import java.util.Optional;
+
+/// Writes on Jobs and their Pods (03 §11 to §16). The name of a Job is a claim: that it is there
+/// already, and ours, is success.
+final class JobWrites {
+
+  private final KubeApi api;
+  private final Deletions deletions;
+  private final Caches caches;
+  private final JobReads reads;
+  private final Refusals refusals;
+  private final StageJobs stageJobs;
+  private final InterruptJobs interruptJobs;
+  private final String namespace;
+  private final DroppedFields dropped = new DroppedFields();
+
+  JobWrites(KubeApi api, Caches caches, Refusals refusals, JobSettings settings) {
+    this.api = api;
+    this.deletions = new Deletions(api);
+    this.caches = caches;
+    this.refusals = refusals;
+    this.stageJobs = new StageJobs(settings);
+    this.interruptJobs = new InterruptJobs(settings);
+    this.namespace = settings.namespace();
+    this.reads = new JobReads(api, namespace, () -> caches);
+  }
+
+  Outcome create(StageJob stage) {
+    return create(stage.key(), stage.nodeWrightUid(), stageJobs.build(stage));
+  }
+
+  Outcome create(InterruptJob interrupt) {
+    return create(interrupt.key(), interrupt.nodeWrightUid(), interruptJobs.build(interrupt));
+  }
+
+  private Outcome create(JobKey key, String nodeWrightUid, Job wanted) {
+    try {
+      Job created = api.create(wanted);
+      dropped.check(wanted, created);
+      caches.jobs().answered(created);
+      refusals.granted(key);
+      return Outcome.DONE;
+    } catch (KubernetesClientException e) {
+      return switch (CreateFailure.answer(e)) {
+        case EXISTS -> existing(key, nodeWrightUid, wanted, e);
+        case REFUSED -> {
+          String message = Failure.of(e).message();
+          refusals.refused(key, Refusal.Kind.REJECTED, object(wanted), message);
+          yield new Outcome.Ended(message);
+        }
+        case OTHER -> throw e;
+      };
+    }
+  }
+
+  Outcome delete(JobFacts seen) {
+    Optional<Job> going = deletions.deleteInForeground(Ref.job(namespace, seen.name()), seen.uid());
+    going.ifPresentOrElse(caches.jobs()::answered, () -> reads.gone(seen));
+    return Outcome.DONE;
+  }
+
+  Outcome suspend(Action.SuspendJob action) {
+    return patch(action.seen(), JobPatches.suspend(action));
+  }
+
+  Outcome end(Action.EndInterruptJob action) {
+    return patch(action.seen(), JobPatches.end(action));
+  }
+
+  Outcome markProcessed(Action.MarkJobProcessed action) {
+    return patch(action.seen(), JobPatches.markProcessed(action));
+  }
+
+  Outcome note(Action.NoteOnJob action) {
+    return patch(action.seen(), JobPatches.note(action));
+  }
+
+  Outcome prune(Action.PruneAttempt action) {
+    Optional<Pod> going = deletions.delete(Ref.pod(namespace, action.pod()), action.uid());
+    going
+        .filter(pod -> pod.getMetadata().getDeletionTimestamp() != null)
+        .ifPresentOrElse(
+            caches.attempts()::answered,
+            () -> caches.attempts().answeredGone(action.pod(), action.uid()));
+    return Outcome.DONE;
+  }
+
+  void reread(StageJob stage) {
+    reread(Names.packageJob(stage.key()));
+  }
+
+  void reread(InterruptJob interrupt) {
+    JobKey key = interrupt.key();
+    reread(
+        Names.interruptJob(
+            key.nodeWright(), key.stage(), interrupt.interrupt().type(), key.node()));
+  }
+
+  private void reread(String name) {
+    api.get(Ref.job(namespace, name)).ifPresent(caches.jobs()::answered);
+  }
+
+  void reread(JobFacts seen) {
+    reads.reread(seen);
+  }
+
+  void rereadAttempt(Action.PruneAttempt action) {
+    caches.attempts().refresh(api, Ref.pod(namespace, action.pod()), action.uid());
+  }
+
+  /// 03 §11.1, as far as it is about whose the Job is; what becomes of a Job of ours is decided,
+  /// when the next pass sees it.
+  private Outcome existing(
+      JobKey key, String nodeWrightUid, Job wanted, KubernetesClientException exists) {
+    // If it has just been deleted, the conflict is retried with back-off.
+    Job found =
+        api.get(Ref.job(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
+    boolean recognised = JobViews.of(found).isPresent();
+    Owner.Claim claim = new Owner(key.nodeWright(), nodeWrightUid).claimOn(found);
+    if (claim == Owner.Claim.OURS && recognised) {
+      caches.jobs().answered(found);
+      refusals.granted(key);
+      return Outcome.DONE;
+    }
+    if (claim == Owner.Claim.OUR_PREDECESSORS && recognised) {
+      caches.jobs().answered(found);
+      return new Outcome.Ended("a Job from a deleted NodeWright with the same name still exists");
+    }
+    String message = "the name belongs to another owner";
+    refusals.refused(key, Refusal.Kind.NAME_TAKEN, object(wanted), message);
+    return new Outcome.Ended(message);
+  }
+
+  private Outcome patch(JobFacts seen, String body) {
+    caches.jobs().answered(api.patch(Ref.job(namespace, seen.name()), PatchType.JSON_MERGE, body));
+    return Outcome.DONE;
+  }
+
+  private static String object(Job job) {
+    return "Job " + job.getMetadata().getName();
+  }
+}

@@ -1,0 +1,37 @@
+package io.nodewright.controller.action;
+
+import io.nodewright.api.job.Owner;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Ref;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.Refusal;
+
+/// Looks again at objects of others under names that we need (03 §11.1).
+final class NameConflicts {
+
+  private final KubeApi api;
+  private final Refusals refusals;
+  private final String namespace;
+
+  NameConflicts(KubeApi api, Refusals refusals, String namespace) {
+    this.api = api;
+    this.refusals = refusals;
+    this.namespace = namespace;
+  }
+
+  Outcome check(Action.LookAtName check) {
+    Refusal refusal = check.refusal();
+    NodeWrightView owner = check.nodeWright();
+    Ref<?> ref =
+        refusal.ofJob()
+            ? Ref.job(namespace, refusal.objectName())
+            : Ref.configMap(namespace, refusal.objectName());
+    if (api.get(ref).map(new Owner(owner.name(), owner.uid())::mayHave).orElse(true)) {
+      refusals.granted(refusal.key());
+    } else {
+      refusals.refused(refusal.key(), refusal.kind(), refusal.object(), refusal.message());
+    }
+    return Outcome.DONE;
+  }
+}

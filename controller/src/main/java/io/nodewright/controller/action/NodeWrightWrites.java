@@ -1,0 +1,70 @@
+package io.nodewright.controller.action;
+
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.resource.NodeWrightPatches;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.value.Absent;
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Ref;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.List;
+
+/// Writes on the metadata of NodeWrights: merge patches of finalizers and of our annotations, which
+/// leave the spec as its author wrote it (01 §0).
+final class NodeWrightWrites {
+
+  private final KubeApi api;
+  private final Caches caches;
+
+  NodeWrightWrites(KubeApi api, Caches caches) {
+    this.api = api;
+    this.caches = caches;
+  }
+
+  Outcome addFinalizer(NodeWrightView seen) {
+    return NodeWrightPatches.addFinalizer(seen, storedFinalizers(seen))
+        .map(body -> patch(seen, body))
+        .orElse(Outcome.UNCHANGED);
+  }
+
+  Outcome removeFinalizer(NodeWrightView seen) {
+    return NodeWrightPatches.removeFinalizer(seen, storedFinalizers(seen))
+        .map(body -> patch(seen, body))
+        .orElse(Outcome.UNCHANGED);
+  }
+
+  Outcome stampVersion(Action.StampVersion action) {
+    return patch(action.seen(), NodeWrightPatches.stampVersion(action));
+  }
+
+  Outcome recordStops(Action.RecordStops action) {
+    return patch(action.seen(), NodeWrightPatches.recordStops(action));
+  }
+
+  void reread(NodeWrightView seen) {
+    caches.nodeWrights().refresh(api, Ref.nodeWright(seen.name()), seen.uid());
+  }
+
+  /// Others' finalizers are in the same list. They are read here, and the patch names the version
+  /// that was decided on: a change in between is a conflict.
+  private List<String> storedFinalizers(NodeWrightView seen) {
+    return api.get(Ref.nodeWright(seen.name()))
+        .map(live -> Absent.list(live.getMetadata().getFinalizers()))
+        .orElse(List.of());
+  }
+
+  private Outcome patch(NodeWrightView seen, String body) {
+    NodeWright answered = api.patch(Ref.nodeWright(seen.name()), PatchType.JSON_MERGE, body);
+    boolean lastFinalizer =
+        answered.getMetadata().getDeletionTimestamp() != null
+            && Absent.list(answered.getMetadata().getFinalizers()).isEmpty();
+    if (lastFinalizer) {
+      caches.nodeWrights().answeredGone(seen.name(), seen.uid());
+    } else {
+      caches.nodeWrights().answered(answered);
+    }
+    return Outcome.DONE;
+  }
+}

@@ -1,0 +1,171 @@
+package io.nodewright.controller.action;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.node.ConditionPatches;
+import io.nodewright.api.node.CordonClaims;
+import io.nodewright.api.node.JsonPatch;
+import io.nodewright.api.node.NodePatches;
+import io.nodewright.api.node.NodeViews;
+import io.nodewright.api.node.TaintPatches;
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.publish.EventWriter;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.status.Texts;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/// Writes on nodes. Each is conditional on the node's UID and on our own keys, never on the whole
+/// object: a heartbeat is no conflict.
+final class NodeWrites {
+
+  /// A JSON Patch that does not apply, among others.
+  private static final int UNPROCESSABLE = 422;
+
+  private final KubeApi api;
+  private final Caches caches;
+  private final EventWriter events;
+  private final InstantSource clock;
+  private final NodeViews views = new NodeViews();
+
+  NodeWrites(KubeApi api, Caches caches, EventWriter events, InstantSource clock) {
+    this.api = api;
+    this.caches = caches;
+    this.events = events;
+    this.clock = clock;
+  }
+
+  Outcome patch(Action.PatchNode decided, SequenceContext context) {
+    if (!NodePatches.restsOnAbsentKeys(decided)) {
+      return patch(decided, NodePatches.of(decided), context);
+    }
+    Node now =
+        reread(decided.seen())
+            .orElseThrow(() -> new KubernetesClientException("the node was deleted", 404, null));
+    Action.PatchNode action = rebased(decided, now);
+    return patch(action, CordonClaims.handOver(NodePatches.of(action), action, now), context);
+  }
+
+  private Outcome patch(Action.PatchNode action, JsonPatch patch, SequenceContext context) {
+    if (patch.empty()) {
+      return Outcome.UNCHANGED;
+    }
+    send(action.seen(), patch, () -> NodePatches.ofUnannotated(action), context);
+    return Outcome.DONE;
+  }
+
+  /// A refusal is told on the node, which stays out of use for us (RE4); a test that failed is
+  /// none.
+  Outcome taint(Action.TaintNode action, SequenceContext context) {
+    try {
+      send(
+          action.seen(),
+          TaintPatches.of(action),
+          () -> TaintPatches.ofUnannotated(action),
+          context);
+      return Outcome.DONE;
+    } catch (KubernetesClientException e) {
+      Failure failure = Failure.of(e);
+      if (failure.kind() == Failure.Kind.REFUSED) {
+        events.record(
+            new Action.Event(
+                new Action.Subject.OfNode(action.seen().name(), action.seen().uid()),
+                new Action.Subject.OfNodeWright(
+                    action.nodeWright().name(), action.nodeWright().uid()),
+                true,
+                "AutoTaint",
+                "Taint",
+                "[%s] cannot apply taint %s: %s"
+                    .formatted(
+                        action.nodeWright().name(), action.taint().shown(), failure.message()),
+                clock.instant()));
+      }
+      throw e;
+    }
+  }
+
+  private void send(
+      NodeView seen,
+      JsonPatch patch,
+      Supplier<Optional<JsonPatch>> unannotated,
+      SequenceContext context) {
+    Node answered;
+    try {
+      answered = send(seen, patch);
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != UNPROCESSABLE || Failure.of(e).kind() != Failure.Kind.PRECONDITION) {
+        throw e;
+      }
+      // Either our keys changed, or the node has no annotation at all, where no test below that map
+      // can hold.
+      answered = send(seen, unannotated.get().orElseThrow(() -> e));
+    }
+    caches.nodes().answered(answered);
+    context.node(answered);
+  }
+
+  /// The same patch of the node as it is now, whose version it names: a heartbeat since the
+  /// decision is no conflict, another holder of the cordon is.
+  private Action.PatchNode rebased(Action.PatchNode decided, Node now) {
+    String nodeWright = decided.nodeWright();
+    NodeView seen = decided.seen();
+
+    NodeView view = views.of(now);
+    if (!view.standsAs(seen, nodeWright)) {
+      throw new KubernetesClientException("the node was modified concurrently", 409, null);
+    }
+    return new Action.PatchNode(view, nodeWright, decided.edits());
+  }
+
+  Outcome setConditions(Action.SetNodeConditions action) {
+    caches
+        .nodes()
+        .answered(
+            api.patch(
+                Ref.node(action.seen().name()).status(),
+                PatchType.STRATEGIC_MERGE,
+                ConditionPatches.of(action)));
+    return Outcome.DONE;
+  }
+
+  /// Looks for nodes that are not seen any more; those that are there are seen again.
+  Outcome confirmGone(Action.ConfirmGone confirm) {
+    SortedSet<String> there = new TreeSet<>();
+    for (String name : confirm.nodes()) {
+      Optional<Node> live = api.get(Ref.node(name));
+      if (live.isPresent()) {
+        caches.nodes().answered(live.get());
+        there.add(name);
+      }
+    }
+    return there.isEmpty()
+        ? Outcome.UNCHANGED
+        : new Outcome.Ended("nodes missing from the cache: " + Texts.some(there));
+  }
+
+  /// Looks whether the node still is as it was decided on.
+  Outcome confirm(Action.ConfirmNode confirm) {
+    NodeView seen = confirm.seen();
+    return reread(seen)
+            .filter(live -> views.of(live).standsAs(seen, confirm.nodeWright()))
+            .isPresent()
+        ? Outcome.UNCHANGED
+        : new Outcome.Ended("the node was modified concurrently");
+  }
+
+  Optional<Node> reread(NodeView seen) {
+    return caches.nodes().refresh(api, Ref.node(seen.name()), seen.uid());
+  }
+
+  private Node send(NodeView seen, JsonPatch patch) {
+    return api.patch(Ref.node(seen.name()), PatchType.JSON, patch.json());
+  }
+}

@@ -1,0 +1,72 @@
+package io.nodewright.controller.cache;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.api.Keys;
+import io.nodewright.api.seen.Doubts;
+import io.nodewright.api.seen.LeftPods;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Query;
+import io.nodewright.controller.port.Ref;
+import io.nodewright.engine.lifecycle.JobFacts;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Reads Jobs one by one, and tells the caches what became of them.
+public final class JobReads {
+
+  private final KubeApi api;
+  private final String namespace;
+  private final Supplier<Caches> caches;
+
+  /// @param namespace the operator's
+  public JobReads(KubeApi api, String namespace, Supplier<Caches> caches) {
+    this.api = api;
+    this.namespace = namespace;
+    this.caches = caches;
+  }
+
+  /// Reads a Job that was seen.
+  ///
+  /// @throws KubernetesClientException without an answer, and as [#gone] does
+  public void reread(JobFacts seen) {
+    api.get(Ref.job(namespace, seen.name()))
+        .ifPresentOrElse(caches.get().jobs()::answered, () -> gone(seen));
+  }
+
+  /// Reads all Jobs that have not completed, whatever the watch has shown.
+  ///
+  /// @throws KubernetesClientException without an answer
+  public void incomplete() {
+    api.forEach(
+        Query.in(namespace, Job.class).withLabel(Keys.NAME).withField("status.successful", "0"),
+        caches.get().jobs()::answered);
+  }
+
+  /// Takes in that the API server does not know a Job any more: one that was at work counts as
+  /// there until the Pods that it left are seen.
+  ///
+  /// @throws KubernetesClientException without an answer, or while such a Pod is not seen: the same
+  ///   again, later
+  public void gone(JobFacts seen) {
+    if (!Doubts.mayVanish(seen)) {
+      LeftPods.unseen(left(seen), pod -> caches.get().attempts().view(pod).isPresent())
+          .ifPresent(
+              pod -> {
+                throw new KubernetesClientException(
+                    "Job %s was deleted; waiting for the cache to show its pod %s"
+                        .formatted(seen.name(), pod));
+              });
+    }
+    caches.get().jobs().answeredGone(seen.name(), seen.uid());
+  }
+
+  private List<Pod> left(JobFacts job) {
+    // The API server indexes pods by node.
+    return api.list(
+        Query.in(namespace, Pod.class)
+            .withLabel(LeftPods.JOB_UID, job.uid())
+            .withField("spec.nodeName", job.key().node()));
+  }
+}

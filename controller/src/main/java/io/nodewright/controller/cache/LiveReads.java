@@ -1,0 +1,64 @@
+package io.nodewright.controller.cache;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.controller.port.Scheduler;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+
+/// Looks for what is not shown any more, until there is an answer. A list that came back empty can
+/// be about thousands of objects: few are asked for at a time.
+public final class LiveReads {
+
+  private static final int MAX_CONCURRENT = 8;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private final Scheduler scheduler;
+  private final Runnable found;
+  private int running;
+
+  /// @param found called after each answer
+  public LiveReads(Scheduler scheduler, Runnable found) {
+    this.scheduler = scheduler;
+    this.found = found;
+  }
+
+  /// Looks soon.
+  ///
+  /// @param read asks, and tells the cache; throws [KubernetesClientException] where there is no
+  ///   answer
+  public void submit(Runnable read) {
+    scheduler.spawn(() -> untilAnswered(read));
+  }
+
+  private void untilAnswered(Runnable read) {
+    if (!startOrQueue(read)) {
+      return;
+    }
+    try {
+      read.run();
+    } catch (KubernetesClientException e) {
+      scheduler.after(PAUSE, () -> untilAnswered(read));
+      return;
+    } finally {
+      finish().ifPresent(this::submit);
+    }
+    found.run();
+  }
+
+  private synchronized boolean startOrQueue(Runnable read) {
+    if (running == MAX_CONCURRENT) {
+      waiting.add(read);
+      return false;
+    }
+    running++;
+    return true;
+  }
+
+  private synchronized Optional<Runnable> finish() {
+    running--;
+    return Optional.ofNullable(waiting.poll());
+  }
+}

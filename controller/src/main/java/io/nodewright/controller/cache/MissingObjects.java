@@ -1,0 +1,48 @@
+package io.nodewright.controller.cache;
+
+import io.nodewright.api.job.OwnedAttempt;
+import io.nodewright.api.seen.Doubts;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Ref;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.function.Supplier;
+
+/// Reads what is not shown any more, one by one, and tells the caches what is there.
+public final class MissingObjects implements Doubts {
+
+  private final KubeApi api;
+  private final String namespace;
+  private final LiveReads liveReads;
+  private final JobReads jobs;
+  private final Supplier<Caches> caches;
+
+  /// @param namespace the operator's
+  /// @param caches those that doubt
+  public MissingObjects(
+      KubeApi api, String namespace, LiveReads liveReads, Supplier<Caches> caches) {
+    this.api = api;
+    this.namespace = namespace;
+    this.liveReads = liveReads;
+    this.jobs = new JobReads(api, namespace, caches);
+    this.caches = caches;
+  }
+
+  @Override
+  public void nodeWright(NodeWrightView lost) {
+    liveReads.submit(
+        () -> caches.get().nodeWrights().refresh(api, Ref.nodeWright(lost.name()), lost.uid()));
+  }
+
+  @Override
+  public void job(JobFacts lost) {
+    liveReads.submit(() -> jobs.reread(lost));
+  }
+
+  @Override
+  public void attempt(OwnedAttempt lost) {
+    String name = lost.attempt().pod();
+    liveReads.submit(
+        () -> caches.get().attempts().refresh(api, Ref.pod(namespace, name), lost.attempt().uid()));
+  }
+}

@@ -1,0 +1,87 @@
+package io.nodewright.controller.cache;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.nodewright.api.pod.PodViews;
+import io.nodewright.api.seen.PodWatch;
+import io.nodewright.api.seen.PodWatches;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Query;
+import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.rollout.LabelSelector;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Watches workload pods on demand, with a cache for each watch.
+public final class PodCaches implements PodWatches {
+  private final KubeApi api;
+  private final PodKind kind;
+
+  /// @param namespace the operator's
+  public PodCaches(KubeApi api, String namespace) {
+    this.api = api;
+    this.kind = new PodKind(new PodViews(namespace));
+  }
+
+  @Override
+  public PodWatch ofNode(String node, Runnable changed) {
+    return watch(Query.all(Pod.class).withField("spec.nodeName", node), changed);
+  }
+
+  @Override
+  public PodWatch ofSelector(LabelSelector selector, Runnable changed) {
+    return watch(Query.all(Pod.class).matching(selector), changed);
+  }
+
+  private PodWatch watch(Query<Pod> query, Runnable changed) {
+    TrimmedCache<Pod, PodView> cache = new TrimmedCache<>(kind, (_, _) -> changed.run());
+    AtomicBoolean listed = new AtomicBoolean();
+    KubeApi.Watch watch =
+        api.watch(
+            query,
+            cache,
+            _ -> {
+              listed.set(true);
+              changed.run();
+            });
+    return new PodWatch() {
+      @Override
+      public boolean known() {
+        return listed.get();
+      }
+
+      @Override
+      public List<PodView> pods() {
+        return List.copyOf(cache.views().values());
+      }
+
+      @Override
+      public void close() {
+        watch.stop().run();
+      }
+    };
+  }
+
+  private record PodKind(PodViews views) implements ViewKind<Pod, PodView> {
+    @Override
+    public Pod empty() {
+      return new Pod();
+    }
+
+    /// Names are not unique across namespaces.
+    @Override
+    public String key(Pod pod) {
+      return pod.getMetadata().getUid();
+    }
+
+    @Override
+    public Optional<PodView> view(Pod pod) {
+      return views.of(pod);
+    }
+
+    @Override
+    public Difference difference(PodView before, PodView now) {
+      return Caches.ofAll(before, now);
+    }
+  }
+}

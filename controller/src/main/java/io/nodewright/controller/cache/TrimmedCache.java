@@ -1,0 +1,327 @@
+package io.nodewright.controller.cache;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.informers.cache.ItemStore;
+import io.nodewright.api.seen.Ends;
+import io.nodewright.api.seen.Origin;
+import io.nodewright.api.seen.ViewChange;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Ref;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The store of one informer: keeps a view of each object, by object name, and drops the object.
+///
+/// Reads its own writes: what a request answered is put here at once, and a watch event that is
+/// older than that never takes it back. Two versions of one name are compared by number; the
+/// watch's own bookkeeping (what it saw last) is kept beside the view, so that the informer works
+/// as with any other store.
+///
+/// @param <T> the kind
+/// @param <V> the view
+public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T> {
+
+  /// Called after each change, with the cache unlocked. Calls may overlap or arrive out of order.
+  ///
+  /// @param <V> the view
+  public interface Listener<V> {
+    /// A view changed.
+    void changed(ViewChange<V> change, Origin origin);
+
+    /// An object is not shown any more that cannot have gone like that. Its view stays until the
+    /// API server was asked, and the cache told.
+    default void missing(V view) {}
+  }
+
+  private final ViewKind<T, V> kind;
+  private final Consumer<ViewChange<V>> index;
+  private final Listener<V> listener;
+  private final Queue<Runnable> notifications = new ConcurrentLinkedQueue<>();
+  private final TreeMap<String, CacheEntry<V>> entries = new TreeMap<>();
+  private final Ends tombstones = new Ends();
+
+  /// The views of `entries`, apart: a sorted map is copied in one go.
+  private final SortedMap<String, V> live = new TreeMap<>();
+
+  private @Nullable SortedMap<String, V> views;
+
+  /// @param kind how its objects are seen
+  /// @param listener told of changes
+  public TrimmedCache(ViewKind<T, V> kind, Listener<V> listener) {
+    this(kind, _ -> {}, listener);
+  }
+
+  /// @param index a data structure that is updated atomically with the cache; it must call nothing
+  TrimmedCache(ViewKind<T, V> kind, Consumer<ViewChange<V>> index, Listener<V> listener) {
+    this.kind = kind;
+    this.index = index;
+    this.listener = listener;
+  }
+
+  /// All views by object name. The same map until something changes; never changed itself.
+  public synchronized SortedMap<String, V> views() {
+    SortedMap<String, V> current = views;
+    if (current == null) {
+      current = Collections.unmodifiableSortedMap(new TreeMap<>(live));
+      views = current;
+    }
+    return current;
+  }
+
+  /// The view of that name.
+  public synchronized Optional<V> view(String name) {
+    CacheEntry<V> entry = entries.get(name);
+    return entry == null ? Optional.empty() : Optional.ofNullable(entry.view());
+  }
+
+  /// Takes in what a request of this process answered, unless something newer is known.
+  public void answered(T object) {
+    storeResponse(object);
+    notifyListener();
+  }
+
+  private synchronized void storeResponse(T object) {
+    accept(object, Origin.ANSWERED);
+    CacheEntry<V> now = entries.get(kind.key(object));
+    if (now != null && now.missing() && now.uid().equals(object.getMetadata().getUid())) {
+      entries.put(kind.key(object), now.missing(false));
+    }
+  }
+
+  /// Takes in that the API server does not know the object.
+  ///
+  /// @param uid the UID that was asked for; another object of that name stays
+  public void answeredGone(String name, String uid) {
+    storeNotFound(name, uid);
+    notifyListener();
+  }
+
+  private synchronized void storeNotFound(String name, String uid) {
+    CacheEntry<V> before = entries.get(name);
+    if (before == null || !before.uid().equals(uid)) {
+      return;
+    }
+    if (before.seen() && !before.missing()) {
+      // Events on the way may still show the object: it stays gone until the watch says so too.
+      entries.put(name, before.gone());
+    } else {
+      end(name, before.gone());
+    }
+    report(name, before.view(), null, Origin.ANSWERED);
+  }
+
+  /// Reads an object from the API server and stores the result.
+  ///
+  /// @param uid of the cached object, which is dropped if nothing is found
+  public Optional<T> refresh(KubeApi api, Ref<T> ref, String uid) {
+    Optional<T> live = api.get(ref);
+    live.ifPresentOrElse(this::answered, () -> answeredGone(ref.name(), uid));
+    return live;
+  }
+
+  /// Takes in that a list as of that version is complete: what was created before and never listed
+  /// nor watched is gone, or looked for where it may not vanish like that.
+  public void listed(String version) {
+    dropUnlisted(version);
+    notifyListener();
+  }
+
+  private synchronized void dropUnlisted(String version) {
+    long listed = number(version);
+    List<Map.Entry<String, CacheEntry<V>>> lost =
+        entries.entrySet().stream()
+            .filter(each -> !each.getValue().seen() && each.getValue().version() <= listed)
+            .map(each -> Map.entry(each.getKey(), each.getValue()))
+            .toList();
+    lost.forEach(each -> notShown(each.getKey(), each.getValue()));
+  }
+
+  private void end(String name, CacheEntry<V> last) {
+    entries.remove(name);
+    tombstones.ended(name, last.uid(), last.version(), last.confirmedGone());
+  }
+
+  // The informer's side.
+
+  @Override
+  public String getKey(T object) {
+    return kind.key(object);
+  }
+
+  @Override
+  public @Nullable T put(String key, T object) {
+    T previous = storeWatched(key, object);
+    notifyListener();
+    return previous;
+  }
+
+  private synchronized @Nullable T storeWatched(String key, T object) {
+    CacheEntry<V> before = entries.get(key);
+    accept(object, Origin.WATCHED);
+    CacheEntry<V> now = entries.get(key);
+    ObjectMeta meta = object.getMetadata();
+    if (now != null) {
+      entries.put(key, now.seenAs(meta.getUid(), meta.getResourceVersion()));
+    }
+    return before == null || !before.seen() ? null : skeleton(key, before);
+  }
+
+  @Override
+  public @Nullable T remove(String key) {
+    T previous = dropWatched(key);
+    notifyListener();
+    return previous;
+  }
+
+  private synchronized @Nullable T dropWatched(String key) {
+    CacheEntry<V> before = entries.get(key);
+    if (before == null || !before.seen()) {
+      return null;
+    }
+    if (before.uid().equals(before.seenUid())) {
+      if (!notShown(key, before)) {
+        return null;
+      }
+    } else {
+      // An older object of that name went; the one that we created meanwhile is still to be seen.
+      entries.put(key, before.seenAs("", ""));
+    }
+    return skeleton(key, before);
+  }
+
+  /// Whether it counts as gone; if not, it is asked for.
+  private boolean notShown(String key, CacheEntry<V> entry) {
+    V view = entry.view();
+    if (view == null || kind.mayVanish(view)) {
+      end(key, entry);
+      report(key, view, null, Origin.WATCHED);
+      return true;
+    }
+    if (!entry.missing()) {
+      entries.put(key, entry.missing(true));
+      notifications.add(() -> listener.missing(view));
+    }
+    return false;
+  }
+
+  @Override
+  public synchronized Stream<String> keySet() {
+    return entries.entrySet().stream()
+        .filter(each -> each.getValue().seen())
+        .map(Map.Entry::getKey)
+        .toList()
+        .stream();
+  }
+
+  @Override
+  public synchronized Stream<T> values() {
+    return entries.entrySet().stream()
+        .filter(each -> each.getValue().seen())
+        .map(each -> skeleton(each.getKey(), each.getValue()))
+        .toList()
+        .stream();
+  }
+
+  @Override
+  public synchronized int size() {
+    return (int) entries.values().stream().filter(CacheEntry::seen).count();
+  }
+
+  @Override
+  public synchronized @Nullable T get(String key) {
+    CacheEntry<V> entry = entries.get(key);
+    return entry == null || !entry.seen() ? null : skeleton(key, entry);
+  }
+
+  /// Objects are not kept whole.
+  @Override
+  public boolean isFullState() {
+    return false;
+  }
+
+  private void accept(T object, Origin origin) {
+    ObjectMeta meta = object.getMetadata();
+    String key = kind.key(object);
+    long version = number(meta.getResourceVersion());
+    CacheEntry<V> before = entries.get(key);
+    if (before == null
+        ? tombstones.outrank(key, meta.getUid(), version)
+        : before.outranks(meta.getUid(), version)) {
+      return;
+    }
+    V old = before == null || !before.uid().equals(meta.getUid()) ? null : before.view();
+    V now = kind.view(object).orElse(null);
+    ViewKind.Difference difference =
+        old == null || now == null ? ViewKind.Difference.MEANING : kind.difference(old, now);
+    V kept = difference == ViewKind.Difference.NONE ? old : now;
+    String seenUid = before == null ? "" : before.seenUid();
+    String seenVersion = before == null ? "" : before.seenVersion();
+    entries.put(
+        key, new CacheEntry<>(meta.getUid(), version, seenUid, seenVersion, false, false, kept));
+    V replaced = before == null ? null : before.view();
+    if (difference == ViewKind.Difference.MEANING) {
+      report(key, replaced, kept, origin);
+    } else if (difference == ViewKind.Difference.VERSION) {
+      keep(key, kept);
+    }
+  }
+
+  private void keep(String name, @Nullable V view) {
+    views = null;
+    if (view == null) {
+      live.remove(name);
+    } else {
+      live.put(name, view);
+    }
+  }
+
+  private void report(String name, @Nullable V before, @Nullable V now, Origin origin) {
+    keep(name, now);
+    if (before != null && now != null) {
+      changed(new ViewChange.Changed<>(before, now), origin);
+    } else if (now != null) {
+      changed(new ViewChange.Appeared<>(now), origin);
+    } else if (before != null) {
+      changed(new ViewChange.Gone<>(before), origin);
+    }
+  }
+
+  private void changed(ViewChange<V> change, Origin origin) {
+    index.accept(change);
+    notifications.add(() -> listener.changed(change, origin));
+  }
+
+  private void notifyListener() {
+    for (Runnable next = notifications.poll(); next != null; next = notifications.poll()) {
+      next.run();
+    }
+  }
+
+  private T skeleton(String name, CacheEntry<V> entry) {
+    T object = kind.empty();
+    ObjectMeta meta = new ObjectMeta();
+    meta.setName(name);
+    meta.setUid(entry.seenUid());
+    meta.setResourceVersion(entry.seenVersion());
+    object.setMetadata(meta);
+    return object;
+  }
+
+  private static long number(@Nullable String version) {
+    try {
+      return version == null ? 0 : Long.parseLong(version);
+    } catch (NumberFormatException e) {
+      throw new IllegalStateException("non-numeric resourceVersion: " + version, e);
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.nodewright.controller.port;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.rollout.LabelSelector.Operator;
+import io.nodewright.engine.rollout.LabelSelector.Requirement;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Selects objects to list or watch.
+///
+/// @param namespace empty for all namespaces
+/// @param fields required values by field path, such as `spec.nodeName`
+public record Query<T extends HasMetadata>(
+    Class<T> type, String namespace, LabelSelector labels, SortedMap<String, String> fields) {
+  /// Copies the fields.
+  public Query {
+    fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
+  }
+
+  /// All objects of a kind.
+  public static <T extends HasMetadata> Query<T> all(Class<T> type) {
+    return in("", type);
+  }
+
+  /// All objects of a kind in one namespace.
+  public static <T extends HasMetadata> Query<T> in(String namespace, Class<T> type) {
+    return new Query<>(type, namespace, LabelSelector.EVERYTHING, new TreeMap<>());
+  }
+
+  /// Replaces the label selector.
+  public Query<T> matching(LabelSelector selector) {
+    return new Query<>(type, namespace, selector, fields);
+  }
+
+  /// Replaces the label selector with `key`.
+  public Query<T> withLabel(String key) {
+    return matching(
+        new LabelSelector(
+            new TreeMap<>(), List.of(new Requirement(key, Operator.EXISTS, List.of()))));
+  }
+
+  /// Replaces the label selector with `key=value`.
+  public Query<T> withLabel(String key, String value) {
+    return matching(new LabelSelector(new TreeMap<>(Map.of(key, value)), List.of()));
+  }
+
+  /// Adds `path=value` to the field selector.
+  public Query<T> withField(String path, String value) {
+    SortedMap<String, String> more = new TreeMap<>(fields);
+    more.put(path, value);
+    return new Query<>(type, namespace, labels, more);
+  }
+}

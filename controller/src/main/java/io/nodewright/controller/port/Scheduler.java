@@ -1,0 +1,29 @@
+package io.nodewright.controller.port;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+
+/// Time, randomness and concurrency. The simulator runs one task at a time and switches only where
+/// a task blocks in a port, so a task must not wait in any other way, nor while holding a lock.
+public interface Scheduler extends InstantSource {
+  /// A monotonic clock, unaffected by changes to [#instant].
+  long nanoTime();
+
+  /// A random duration between half of `ceiling` and `ceiling`.
+  Duration jitter(Duration ceiling);
+
+  /// Starts a task after a delay, never on the calling thread.
+  void after(Duration delay, Runnable task);
+
+  /// Starts a task as soon as possible, never on the calling thread.
+  default void spawn(Runnable task) {
+    after(Duration.ZERO, task);
+  }
+
+  /// Blocks the calling task for a while.
+  void sleep(Duration duration) throws InterruptedException;
+
+  /// Blocks the calling task until another one completes `signal`.
+  void await(CompletableFuture<?> signal) throws InterruptedException;
+}

@@ -1,0 +1,73 @@
+package io.nodewright.controller.port;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+
+/// Real time, and a virtual thread for each task.
+public class SystemScheduler implements Scheduler, AutoCloseable {
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+  @Override
+  public Instant instant() {
+    return Instant.now();
+  }
+
+  @Override
+  public long nanoTime() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public Duration jitter(Duration ceiling) {
+    return Duration.ofNanos(
+        ThreadLocalRandom.current().nextLong(ceiling.toNanos() / 2, ceiling.toNanos()));
+  }
+
+  @Override
+  public void after(Duration delay, Runnable task) {
+    try {
+      threads.execute(
+          () -> {
+            try {
+              if (delay.isPositive()) {
+                Thread.sleep(delay);
+              }
+              task.run();
+            } catch (InterruptedException e) {
+              Thread.currentThread().interrupt();
+            }
+          });
+    } catch (RejectedExecutionException e) {
+      // Watch events keep arriving during shutdown.
+      if (!threads.isShutdown()) {
+        throw e;
+      }
+    }
+  }
+
+  @Override
+  public void sleep(Duration duration) throws InterruptedException {
+    Thread.sleep(duration);
+  }
+
+  @Override
+  public void await(CompletableFuture<?> signal) throws InterruptedException {
+    try {
+      signal.get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a signal completed exceptionally", e);
+    }
+  }
+
+  /// Interrupts all tasks and drops new ones.
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,182 @@
+package io.nodewright.controller.publish;
+
+import io.fabric8.kubernetes.api.model.MicroTime;
+import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
+import io.fabric8.kubernetes.api.model.events.v1.Event;
+import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.api.Keys;
+import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.controller.port.TokenBucket;
+import io.nodewright.engine.action.Action;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Records events of `events.k8s.io/v1` in namespace `default` (03 §18). Best effort: a queue with
+/// an end and a thread of its own, so that nobody ever waits for an event.
+public final class EventWriter {
+
+  /// Events that may wait. Past it the newest normal ones are dropped, and that is said.
+  static final int QUEUE = 4_096;
+
+  /// A node-stage has 2.5 events; beside 300 other requests per second they may be a third.
+  private static final double PER_SECOND = 100;
+
+  private static final double BURST = 200;
+
+  /// The API server counts bytes of UTF-8, and refuses the whole event past them (08 §10).
+  private static final int LONGEST_NOTE = 1_024;
+
+  private static final int LONGEST_WORD = 128;
+  private static final int LONGEST_NAME = 253;
+
+  /// What no part of a name may end with.
+  private static final Pattern SEAM = Pattern.compile("[-.]+$");
+
+  private static final String NAMESPACE = "default";
+  private static final DateTimeFormatter MICROS =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+  private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
+
+  private final KubeApi api;
+  private final String instance;
+  private final BlockingDeque<Action.Event> queue = new LinkedBlockingDeque<>(QUEUE);
+  private final TokenBucket budget;
+  private final EventDeduplicator repeats = new EventDeduplicator();
+  private final AtomicLong dropped = new AtomicLong();
+  private final LongSupplier unique;
+  private final Scheduler scheduler;
+  private final AtomicBoolean draining = new AtomicBoolean();
+
+  /// @param instance this process, as events name it
+  public EventWriter(KubeApi api, Scheduler scheduler, String instance) {
+    this.api = api;
+    this.instance = instance;
+    AtomicLong counter = new AtomicLong(scheduler.millis() << 16);
+    this.unique = counter::getAndIncrement;
+    this.scheduler = scheduler;
+    this.budget = new TokenBucket(scheduler::nanoTime, PER_SECOND, BURST);
+  }
+
+  /// Records an event, soon, if all goes well. A warning goes before all that is normal, and takes
+  /// its place when there is none left.
+  public void record(Action.Event event) {
+    boolean taken = event.warning() ? queue.offerFirst(event) : queue.offerLast(event);
+    if (!taken) {
+      overflow(event);
+    }
+    startDraining();
+  }
+
+  private void overflow(Action.Event event) {
+    if (event.warning()) {
+      queue.pollLast();
+      queue.offerFirst(event);
+    }
+    if (dropped.getAndIncrement() == 0) {
+      LOG.warn("dropping events: more than {} are queued", QUEUE);
+    }
+  }
+
+  /// How many events wait to be written.
+  public int waiting() {
+    return queue.size();
+  }
+
+  private void startDraining() {
+    if (!queue.isEmpty() && draining.compareAndSet(false, true)) {
+      scheduler.spawn(this::drain);
+    }
+  }
+
+  private void drain() {
+    try {
+      for (Action.Event event = queue.poll(); event != null; event = queue.poll()) {
+        if (!repeats.repeats(event)) {
+          for (long nanos = budget.take(); nanos > 0; nanos = budget.take()) {
+            scheduler.sleep(Duration.ofNanos(nanos));
+          }
+          write(event);
+        }
+      }
+      dropped.set(0);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      draining.set(false);
+      startDraining(); // an event may have arrived since the last poll
+    }
+  }
+
+  private void write(Action.Event event) {
+    try {
+      api.create(stored(event, instance, unique.getAsLong()));
+      repeats.recorded(event);
+    } catch (FenceClosed | KubernetesClientException e) {
+      LOG.atDebug().addKeyValue("error", e.getMessage()).log("failed to record an event");
+    }
+  }
+
+  /// The event as it is stored.
+  static Event stored(Action.Event event, String instance, long unique) {
+    ObjectReference regarding = reference(event.regarding());
+    String suffix = "." + Long.toHexString(unique);
+    String subject = regarding.getName();
+    String name =
+        SEAM.matcher(Utf8.cut(subject, LONGEST_NAME - suffix.length())).replaceAll("") + suffix;
+    EventBuilder stored =
+        new EventBuilder()
+            .withNewMetadata()
+            .withName(name)
+            .withNamespace(NAMESPACE)
+            .endMetadata()
+            .withEventTime(new MicroTime(MICROS.format(event.at())))
+            .withReportingController(Keys.REPORTING_CONTROLLER)
+            .withReportingInstance(Utf8.cut(instance, LONGEST_WORD))
+            .withAction(event.action())
+            .withReason(event.reason())
+            .withType(event.warning() ? "Warning" : "Normal")
+            .withNote(Utf8.shorten(event.note(), LONGEST_NOTE))
+            .withRegarding(regarding);
+    return switch (event.related()) {
+      case Action.Subject.Nobody _ -> stored.build();
+      case Action.Subject.OfNode _, Action.Subject.OfNodeWright _ ->
+          stored.withRelated(reference(event.related())).build();
+    };
+  }
+
+  private static ObjectReference reference(Action.Subject subject) {
+    return switch (subject) {
+      case Action.Subject.OfNode(String name, String uid) ->
+          new ObjectReferenceBuilder()
+              .withApiVersion("v1")
+              .withKind("Node")
+              .withName(name)
+              .withUid(uid)
+              .build();
+      case Action.Subject.OfNodeWright(String name, String uid) ->
+          new ObjectReferenceBuilder()
+              .withApiVersion(Keys.GROUP_VERSION)
+              .withKind("NodeWright")
+              .withName(name)
+              .withUid(uid)
+              .build();
+      case Action.Subject.Nobody _ ->
+          throw new IllegalStateException("an event must refer to an object");
+    };
+  }
+}

@@ -1,0 +1,35 @@
+package io.nodewright.controller.publish;
+
+import java.nio.charset.StandardCharsets;
+
+/// Texts whose length the API server counts in bytes of UTF-8.
+public final class Utf8 {
+
+  private static final String MORE = "…";
+
+  private Utf8() {}
+
+  /// The text, or as much of it as fits with an ellipsis behind it.
+  public static String shorten(String text, int bytes) {
+    return length(text) <= bytes ? text : cut(text, bytes - length(MORE)) + MORE;
+  }
+
+  /// As many whole characters as fit.
+  static String cut(String text, int bytes) {
+    int end = 0;
+    int used = 0;
+    while (end < text.length()) {
+      int next = text.offsetByCodePoints(end, 1);
+      used += length(text.substring(end, next));
+      if (used > bytes) {
+        return text.substring(0, end);
+      }
+      end = next;
+    }
+    return text;
+  }
+
+  private static int length(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length;
+  }
+}

@@ -1,0 +1,5 @@
+/// Writes NodeWright statuses and events.
+@NullMarked
+package io.nodewright.controller.publish;
+
+import org.jspecify.annotations.NullMarked;

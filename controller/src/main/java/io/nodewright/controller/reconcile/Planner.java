@@ -1,0 +1,13 @@
+package io.nodewright.controller.reconcile;
+
+import io.nodewright.engine.Decision;
+import io.nodewright.engine.PlanMemory;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import java.time.Instant;
+
+/// The signature of `Engine.decide`.
+@FunctionalInterface
+public interface Planner {
+  /// Decides what to do about one NodeWright.
+  Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now, PlanMemory memory);
+}

@@ -1,0 +1,31 @@
+package io.nodewright.controller.reconcile;
+
+import io.nodewright.engine.Decision;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/// What the surrounding program adds to reconciles: the migration and metrics in the operator,
+/// invariant checks in the simulator. No method may block.
+public interface ReconcileHooks {
+  /// How long to postpone a reconcile; empty to run it now. Called before the snapshot is taken.
+  default Optional<Duration> delay(String nodeWright) {
+    return Optional.empty();
+  }
+
+  /// The nodes that the engine must leave alone, given those that have actions in progress.
+  default SortedMap<String, String> busyNodes(
+      String nodeWright, SortedMap<String, String> inProgress) {
+    return inProgress;
+  }
+
+  /// The actions of a decision have been started.
+  default void decided(FleetSnapshot snapshot, Decision decision) {}
+
+  /// A reconcile has ended, successfully or not.
+  default void reconciled(Duration took) {}
+
+  /// A reconcile or an action threw unexpectedly. The controller logs the error and retries.
+  default void internalError(RuntimeException error) {}
+}

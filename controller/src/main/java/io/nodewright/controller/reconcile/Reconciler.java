@@ -1,0 +1,160 @@
+package io.nodewright.controller.reconcile;
+
+import io.nodewright.api.seen.WatchedPods;
+import io.nodewright.controller.action.ActionRunner;
+import io.nodewright.controller.action.Refusals;
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.cache.SnapshotReader;
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.controller.publish.OrphanEvents;
+import io.nodewright.controller.publish.StatusWriter;
+import io.nodewright.engine.Decision;
+import io.nodewright.engine.PlanMemory;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes passes, one at a time over all NodeWrights, so that each sees what the others have begun.
+public final class Reconciler {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+  private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+  private static final Duration LONGEST_RETRY = Duration.ofSeconds(60);
+
+  private final ReentrantLock oneAtATime = new ReentrantLock();
+  private final Planner planner;
+  private PlanMemory memory = new PlanMemory();
+  private final Caches caches;
+  private final SnapshotReader reader;
+  private final ActionRunner runner;
+  private final Refusals refusals;
+  private final WatchedPods pods;
+  private final OrphanEvents orphans;
+  private final StatusWriter statuses;
+  private final ReconcileHooks hooks;
+  private final ReconcilePace pace;
+  private final Watchdog watchdog;
+  private final BooleanSupplier mayDecide;
+  private final Scheduler clock;
+  private final Map<String, Integer> bugs = new HashMap<>();
+
+  /// What was told of and stands; with this process it is forgotten, and told once more.
+  private final Map<String, SortedMap<String, String>> told = new HashMap<>();
+
+  /// @param mayDecide whether this process leads, and has seen everything that there is
+  public Reconciler(
+      Planner planner,
+      Caches caches,
+      SnapshotReader reader,
+      ActionRunner runner,
+      Refusals refusals,
+      WatchedPods pods,
+      OrphanEvents orphans,
+      StatusWriter statuses,
+      ReconcileHooks hooks,
+      WorkQueue queue,
+      Watchdog watchdog,
+      BooleanSupplier mayDecide,
+      Scheduler clock) {
+    this.planner = planner;
+    this.caches = caches;
+    this.reader = reader;
+    this.runner = runner;
+    this.refusals = refusals;
+    this.pods = pods;
+    this.orphans = orphans;
+    this.statuses = statuses;
+    this.hooks = hooks;
+    this.pace = queue.pace();
+    this.watchdog = watchdog;
+    this.mayDecide = mayDecide;
+    this.clock = clock;
+  }
+
+  /// One pass for one NodeWright.
+  ///
+  /// @return in how long the next one is due if nothing happens before; empty when something will
+  ///   wake it
+  public Optional<Duration> reconcile(String nodeWright) {
+    oneAtATime.lock();
+    try {
+      watchdog.reconcileStarted();
+      if (!mayDecide.getAsBoolean() || beingWritten(nodeWright)) {
+        return Optional.empty();
+      }
+      Optional<Duration> delay = hooks.delay(nodeWright);
+      if (delay.isPresent()) {
+        return delay;
+      }
+      long begun = clock.nanoTime();
+      try {
+        return Optional.of(decide(nodeWright));
+      } finally {
+        Duration took = Duration.ofNanos(clock.nanoTime() - begun);
+        pace.reconcileTook(took);
+        hooks.reconciled(took);
+      }
+    } finally {
+      watchdog.reconcileEnded();
+      oneAtATime.unlock();
+    }
+  }
+
+  /// Nothing is decided on a NodeWright that this process is writing; the end of the write wakes
+  /// it.
+  private boolean beingWritten(String nodeWright) {
+    return runner.ownSequenceRunning(nodeWright) || statuses.writing(nodeWright);
+  }
+
+  private Duration decide(String nodeWright) {
+    Instant now = clock.instant();
+    try {
+      // In this order: what a list wrote is in the caches before its node is free again.
+      SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
+      FleetSnapshot seen = reader.read(busy, refusals.current(caches::mayStillBe), told);
+      forgetAllBut(seen.nodeWrights().keySet());
+      Decision decision = planner.decide(seen, nodeWright, now, memory);
+      decision.logs().forEach(line -> LOG.atInfo().addKeyValue("nodewright", nodeWright).log(line));
+      told.put(nodeWright, decision.told());
+      pods.want(nodeWright, decision.podsWanted());
+      orphans.scan(seen);
+      runner.start(decision);
+      hooks.decided(seen, decision);
+      bugs.remove(nodeWright);
+      Duration pause = Duration.between(now, decision.lookAgainAt());
+      return pause.compareTo(ReconcilePace.SHORTEST) < 0 ? ReconcilePace.SHORTEST : pause;
+    } catch (RuntimeException bug) {
+      return afterBug(nodeWright, bug);
+    }
+  }
+
+  /// Nobody says reliably that a NodeWright is gone: the watch may tell of it while the answer to
+  /// our last write is on its way.
+  private void forgetAllBut(Set<String> nodeWrights) {
+    told.keySet().retainAll(nodeWrights);
+    bugs.keySet().retainAll(nodeWrights);
+    statuses.only(nodeWrights);
+  }
+
+  /// Our bug: it stays with this NodeWright, is said once, and the pass is made again, ever later.
+  private Duration afterBug(String nodeWright, RuntimeException bug) {
+    int times = bugs.merge(nodeWright, 1, Integer::sum);
+    memory = new PlanMemory(); // nothing that a broken pass may have left is relied on
+    (times == 1 ? LOG.atError() : LOG.atDebug())
+        .addKeyValue("nodewright", nodeWright)
+        .setCause(bug)
+        .log("reconcile failed with an internal error; retrying with back-off");
+    hooks.internalError(bug);
+    Duration retry = FIRST_RETRY.multipliedBy(1L << Math.min(times - 1, 6));
+    return retry.compareTo(LONGEST_RETRY) > 0 ? LONGEST_RETRY : retry;
+  }
+}

@@ -1,0 +1,94 @@
+package io.nodewright.controller.reconcile;
+
+import io.nodewright.api.seen.Alarm;
+import io.nodewright.controller.port.Scheduler;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Batches reconcile requests into rounds, paced by [ReconcilePace]. A request is never lost: it
+/// belongs to a round that starts after it. Holds no lock, so any thread can call it safely.
+public final class WorkQueue implements Alarm {
+
+  private final ReconcilePace pace;
+  private final Scheduler scheduler;
+  private final Watchdog watchdog;
+  private final NavigableSet<String> waiting = new ConcurrentSkipListSet<>();
+  private final AtomicBoolean allWaiting = new AtomicBoolean();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
+  private volatile Target target = new Target(Set::of, _ -> {}, Runnable::run);
+
+  private record Target(Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {}
+
+  WorkQueue(ReconcilePace pace, Scheduler scheduler, Watchdog watchdog) {
+    this.pace = pace;
+    this.scheduler = scheduler;
+    this.watchdog = watchdog;
+  }
+
+  /// A queue that reports its progress to `watchdog`.
+  public WorkQueue(Scheduler scheduler, Watchdog watchdog) {
+    this(new ReconcilePace(scheduler::nanoTime), scheduler, watchdog);
+  }
+
+  ReconcilePace pace() {
+    return pace;
+  }
+
+  /// Connects the queue to the reconciler.
+  ///
+  /// @param names all NodeWrights
+  /// @param enqueue requests a reconcile of one of them
+  /// @param executor the executor that runs reconciles
+  public void connect(Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {
+    target = new Target(names, enqueue, executor);
+  }
+
+  /// How many NodeWrights wait for the next round.
+  public int waiting() {
+    return allWaiting.get() ? target.names().get().size() : waiting.size();
+  }
+
+  @Override
+  public void wake(String nodeWright) {
+    waiting.add(nodeWright);
+    schedule();
+  }
+
+  @Override
+  public void wakeAll() {
+    allWaiting.set(true);
+    schedule();
+  }
+
+  private void schedule() {
+    if (scheduled.compareAndSet(false, true)) {
+      scheduler.after(pace.untilNext(), this::round);
+    }
+  }
+
+  private void round() {
+    scheduled.set(false);
+    if (pace.untilNext().isPositive()) {
+      schedule(); // the previous round took longer than was known when this one was scheduled
+      return;
+    }
+    pace.roundBegins();
+    watchdog.workQueued();
+    Set<String> due = new TreeSet<>();
+    for (String name = waiting.pollFirst(); name != null; name = waiting.pollFirst()) {
+      due.add(name);
+    }
+    if (allWaiting.getAndSet(false)) {
+      due.addAll(target.names().get());
+    }
+    due.forEach(target.enqueue());
+    // A round may cause no reconcile, for example when its NodeWrights have been deleted.
+    target.executor().execute(watchdog::queueAdvanced);
+  }
+}

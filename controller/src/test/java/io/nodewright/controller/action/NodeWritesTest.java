@@ -1,0 +1,178 @@
+package io.nodewright.controller.action;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.api.Keys;
+import io.nodewright.controller.FakeKubeApi;
+import io.nodewright.controller.TestSchedulers;
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.cache.TestCaches;
+import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.publish.EventWriter;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.rollout.Taint;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/// Looks for nodes that are not seen, and taints that are not allowed.
+class NodeWritesTest {
+
+  private static final String PATCH = "PATCH /api/v1/nodes/n1";
+
+  private final FakeKubeApi server = new FakeKubeApi();
+  private final Caches caches = TestCaches.empty();
+  private final EventWriter events = new EventWriter(server, TestSchedulers.inline(), "operator-0");
+  private final NodeWrites writes = new NodeWrites(server, caches, events, Clock.systemUTC());
+
+  @Test
+  @DisplayName("LF5 nodes that are not seen and not there are gone")
+  void gone() {
+    assertEquals(Outcome.UNCHANGED, writes.confirmGone(confirm("n1", "n2")));
+    assertEquals(2, server.requests().size());
+  }
+
+  @Test
+  @DisplayName("LF5 one that is there all the same is seen from then on, and nothing more is done")
+  void thereAllTheSame() {
+    server.answers("GET /api/v1/nodes/n2", node("n2"));
+
+    assertEquals(
+        new Outcome.Ended("nodes missing from the cache: n2"),
+        writes.confirmGone(confirm("n1", "n2")));
+    assertTrue(caches.nodes().view("n2").isPresent());
+    assertEquals(false, caches.nodes().view("n1").isPresent());
+  }
+
+  @Test
+  @DisplayName("LF5 a look that fails is no answer")
+  void noAnswer() {
+    server.refuses("GET /api/v1/nodes/n1", new StatusBuilder().withCode(503));
+
+    assertThrows(KubernetesClientException.class, () -> writes.confirmGone(confirm("n1")));
+  }
+
+  @Test
+  @DisplayName("LW2 a node that carries what was decided on may lose something")
+  void asItWasSeen() {
+    server.answers("GET /api/v1/nodes/n1", node("n1"));
+
+    assertEquals(Outcome.UNCHANGED, writes.confirm(confirmAsSeen()));
+  }
+
+  @Test
+  @DisplayName("LW2 one that carries something else is seen from then on, and loses nothing")
+  void carryingSomethingElse() {
+    Node now = node("n1");
+    now.getMetadata().setAnnotations(Map.of(Keys.PREFIX + "status_tuning", "complete"));
+    server.answers("GET /api/v1/nodes/n1", now);
+
+    assertEquals(
+        new Outcome.Ended("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
+    assertEquals("complete", caches.nodes().view("n1").orElseThrow().record("tuning").statusText());
+  }
+
+  @Test
+  @DisplayName("LW2 nor does one that is gone, or another one of that name")
+  void noLongerThatNode() {
+    assertEquals(
+        new Outcome.Ended("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
+
+    Node another = node("n1");
+    another.getMetadata().setUid("another");
+    server.answers("GET /api/v1/nodes/n1", another);
+    assertEquals(
+        new Outcome.Ended("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
+  }
+
+  @Test
+  @DisplayName("LW6 a node that was deleted meanwhile is asked for once, and not seen any more")
+  void deletedMeanwhile() {
+    caches.nodes().answered(node("n1"));
+
+    var failed = assertThrows(KubernetesClientException.class, this::taint);
+    assertEquals(Failure.Kind.PRECONDITION, Failure.of(failed).kind());
+    assertEquals(1, patches());
+
+    writes.reread(TestActions.aNode("n1"));
+    assertTrue(caches.nodes().view("n1").isEmpty());
+  }
+
+  @Test
+  @DisplayName("RE4 a taint that the API server does not allow is told on the node")
+  void aTaintThatIsNotAllowed() {
+    server.refuses(
+        PATCH,
+        new StatusBuilder()
+            .withCode(422)
+            .withMessage("nodes \"n1\" is forbidden: ValidatingAdmissionPolicy 'p' denied request")
+            .withNewDetails()
+            .withKind("nodes")
+            .withName("n1")
+            .endDetails());
+
+    assertThrows(KubernetesClientException.class, this::taint);
+
+    String event = server.events().getFirst();
+    assertTrue(event.contains("\"reason\":\"AutoTaint\""), event);
+    assertTrue(event.contains("[tuning] cannot apply taint gate=yes:NoSchedule: nodes"), event);
+    assertEquals(1, patches(), "it is not asked again in another way");
+  }
+
+  @Test
+  @DisplayName("RE4 LW2 a test that failed is no refusal, and nothing is told of it")
+  void aTestThatFailed() {
+    server.refuses(
+        PATCH,
+        new StatusBuilder()
+            .withCode(422)
+            .withReason("Invalid")
+            .withMessage("the server rejected our request due to an error in our request")
+            .withNewDetails()
+            .endDetails());
+
+    assertThrows(KubernetesClientException.class, this::taint);
+
+    assertEquals(List.of(), server.events());
+  }
+
+  private long patches() {
+    return server.requests().stream().filter(request -> request.line().equals(PATCH)).count();
+  }
+
+  private Outcome taint() {
+    return writes.taint(
+        new Action.TaintNode(
+            TestActions.aNode("n1"),
+            TestActions.aNodeWright(),
+            new Taint("gate", "yes", "NoSchedule")),
+        new SequenceContext(List.of()));
+  }
+
+  private static Action.ConfirmNode confirmAsSeen() {
+    return new Action.ConfirmNode(TestActions.aNode("n1"), "tuning");
+  }
+
+  private static Action.ConfirmGone confirm(String... nodes) {
+    return new Action.ConfirmGone(new TreeSet<>(List.of(nodes)));
+  }
+
+  private static Node node(String name) {
+    return new NodeBuilder()
+        .withNewMetadata()
+        .withName(name)
+        .withUid("uid-of-" + name)
+        .withResourceVersion("7")
+        .endMetadata()
+        .build();
+  }
+}

@@ -1,0 +1,140 @@
+package io.nodewright.controller.reconcile;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.nodewright.controller.TestSchedulers;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// How dense passes are (design "The shell").
+class WorkQueueTest {
+
+  private long now;
+  private final Deque<Delayed> delayed = new ArrayDeque<>();
+  private final List<String> reconciled = new ArrayList<>();
+  private final ReconcilePace pace = new ReconcilePace(() -> now);
+  private final Watchdog watchdog = new Watchdog(() -> now, Duration.ofMinutes(2));
+  private final WorkQueue queue =
+      new WorkQueue(
+          pace,
+          TestSchedulers.manual((delay, task) -> delayed.add(new Delayed(delay, task)), () -> now),
+          watchdog);
+
+  @BeforeEach
+  void connect() {
+    queue.connect(() -> Set.of("a", "b"), reconciled::add, Runnable::run);
+  }
+
+  @Test
+  void aSingleAlarmIsHandledAtOnce() {
+    queue.wake("a");
+
+    assertEquals(Duration.ZERO, runNext());
+    assertEquals(List.of("a"), reconciled);
+  }
+
+  @Test
+  void alarmsThatComeTogetherAreOneRound() {
+    queue.wake("a");
+    queue.wake("a");
+    queue.wakeAll();
+
+    runNext();
+
+    assertEquals(List.of("a", "b"), reconciled);
+    assertEquals(0, delayed.size());
+  }
+
+  @Test
+  void denseAlarmsWaitTwentyMillisecondsAtLeast() {
+    queue.wake("a");
+    runNext();
+    pace.reconcileTook(Duration.ofMillis(1));
+    queue.wake("a");
+
+    assertEquals(Duration.ofMillis(20), runNext());
+    assertEquals(List.of("a", "a"), reconciled);
+  }
+
+  @Test
+  void aRoundThatTookLongIsFollowedAfterFiveTimesAsLong() {
+    queue.wake("a");
+    runNext();
+    pace.reconcileTook(Duration.ofMillis(30));
+    pace.reconcileTook(Duration.ofMillis(10));
+    now += Duration.ofMillis(50).toNanos();
+    queue.wake("a");
+
+    assertEquals(Duration.ofMillis(150), runNext());
+  }
+
+  @Test
+  void noPauseIsLongerThanASecond() {
+    queue.wake("a");
+    runNext();
+    pace.reconcileTook(Duration.ofSeconds(9));
+    queue.wake("a");
+
+    assertEquals(Duration.ofSeconds(1), runNext());
+  }
+
+  @Test
+  void aRoundWaitsForPassesThatWereNotKnownWhenItWasSet() {
+    queue.wake("a");
+    runNext();
+    queue.wake("b"); // set for 20 ms
+    pace.reconcileTook(Duration.ofMillis(100)); // and only now the pass of a ended
+
+    runNext();
+    assertEquals(List.of("a"), reconciled);
+    runNext();
+    assertEquals(List.of("a", "b"), reconciled);
+  }
+
+  @Test
+  void anAlarmAfterAPauseIsNotHeld() {
+    queue.wake("a");
+    runNext();
+    pace.reconcileTook(Duration.ofMillis(100));
+    now += Duration.ofMinutes(1).toNanos();
+    queue.wake("a");
+
+    assertEquals(Duration.ZERO, runNext());
+  }
+
+  @Test
+  void aRoundThatNeverReachesTheReconcileThreadIsAStall() {
+    queue.connect(() -> Set.of("a"), reconciled::add, _ -> {});
+    queue.wakeAll();
+    runNext();
+    now += Duration.ofMinutes(3).toNanos();
+
+    assertEquals(false, watchdog.healthy());
+  }
+
+  @Test
+  void aRoundWithNothingToReconcileIsNotAStall() {
+    queue.connect(Set::of, reconciled::add, Runnable::run);
+    queue.wakeAll();
+    runNext();
+    now += Duration.ofMinutes(3).toNanos();
+
+    assertEquals(true, watchdog.healthy());
+  }
+
+  /// Lets the time pass that the next task waits for, and runs it.
+  private Duration runNext() {
+    Delayed next = delayed.removeFirst();
+    now += next.delay.toNanos();
+    next.task.run();
+    return next.delay;
+  }
+
+  private record Delayed(Duration delay, Runnable task) {}
+}

@@ -1,0 +1,4 @@
+<!-- Tests say what fails; the rest is noise. -->
+<configuration>
+  <root level="ERROR"/>
+</configuration>

@@ -1,0 +1,76 @@
+package io.nodewright.simulation.mutant;
+
+import io.nodewright.engine.Decision;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.status.Condition;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Status;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Mutants that break the budget and the meaning of `Ready`.
+final class GuaranteeMutations {
+  private GuaranteeMutations() {}
+
+  /// A node with a foreign taint gives up its slot, as an ignored one does.
+  static FleetSnapshot freeingSlots(FleetSnapshot seen) {
+    SortedMap<String, NodeView> nodes = new TreeMap<>(seen.nodes());
+    nodes.replaceAll(
+        (name, node) ->
+            new NodeView(
+                name,
+                node.uid(),
+                node.resourceVersion(),
+                node.labels(),
+                node.taints(),
+                node.unschedulable(),
+                node.persistentCordon(),
+                node.untouched(),
+                node.ignored()
+                    || node.taints().stream()
+                        .anyMatch(taint -> taint.key().startsWith("example.com/")),
+                node.bootId(),
+                node.records(),
+                node.conditions(),
+                node.marks()));
+    return Mutations.with(seen, nodes, seen.nodeWrights());
+  }
+
+  /// `Ready` follows the nodes' records alone.
+  static Decision readyByRecords(Decision decision) {
+    return Mutations.with(
+        decision,
+        decision.nodes(),
+        decision.own().stream()
+            .map(action -> action instanceof Action.WriteStatus write ? ready(write) : action)
+            .toList());
+  }
+
+  private static Action ready(Action.WriteStatus write) {
+    PublishedStatus status = write.status();
+    if (status.nodeStatus().isEmpty()
+        || !status.nodeStatus().values().stream().allMatch(Status.COMPLETE::equals)) {
+      return write;
+    }
+    List<Condition> conditions =
+        status.conditions().stream()
+            .map(
+                each ->
+                    new Condition(
+                        each.type(),
+                        each.deprecatedTwin(),
+                        each.holds() || each.type().equals("Ready"),
+                        each.reason(),
+                        each.message(),
+                        each.observedGeneration(),
+                        each.since()))
+            .toList();
+    return new Action.WriteStatus(
+        write.seen(),
+        RolloutMutations.copy(status, status.nodeOrder(), status.compartments(), conditions),
+        write.urgent());
+  }
+}

@@ -1,0 +1,128 @@
+package io.nodewright.simulation.mutant;
+
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.informers.cache.ItemStore;
+import io.nodewright.api.seen.LeftPods;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Query;
+import io.nodewright.controller.port.Ref;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Undoes a safeguard of the controller by altering its requests or their responses.
+final class MutantApi implements KubeApi {
+  private final KubeApi api;
+  private final Protections protections;
+  private final Set<Ref<?>> failedWrites = new HashSet<>();
+  private final Map<String, HasMetadata> firstResponses = new HashMap<>(); private int jobs;
+
+  MutantApi(KubeApi api, Protections protections) {
+    this.api = api;
+    this.protections = protections;
+  }
+
+  @Override
+  public <T extends HasMetadata> Optional<T> get(Ref<T> ref) {
+    if (failedWrites.remove(ref) && off(Protection.REREAD_AFTER_FAILURE)) {
+      throw new KubernetesClientException("the controller skips a forbidden read", 403, null);
+    }
+    return api.get(ref);
+  }
+
+  @Override
+  public <T extends HasMetadata> List<T> list(Query<T> query) {
+    boolean skipped =
+        (off(Protection.FIRST_LOOK) && query.type() == Job.class)
+            || (off(Protection.LEFT_PODS)
+                && query.labels().matchLabels().containsKey(LeftPods.JOB_UID));
+    return skipped ? List.of() : api.list(query);
+  }
+
+  @Override
+  public <T extends HasMetadata> T create(T object) {
+    if (object instanceof Job && off(Protection.JOB_NAMES)) {
+      String name = object.getMetadata().getName();
+      object.getMetadata().setName(name.substring(0, Math.min(name.length(), 55)) + "-" + jobs++);
+    }
+    return api.create(object);
+  }
+
+  @Override
+  public <T extends HasMetadata> T patch(Ref<T> ref, PatchType type, String body) {
+    boolean node = ref.type() == Node.class;
+    
+    try {
+      T patched = api.patch(ref, type, type == PatchType.JSON ? withoutTests(ref, body) : body);
+      if (node && off(Protection.READ_YOUR_WRITES)) {
+// The cache ignores a response that is no newer than what it has.
+return ref.type().cast(firstResponses.computeIfAbsent(ref.name(), _ -> patched)); } return patched;
+    } catch (KubernetesClientException e) {
+      failedWrites.add(ref);
+      if (node && off(Protection.LIST_ENDS_AT_FAILURE)) {
+        return api.get(ref).orElseThrow(() -> e);
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public <T extends HasMetadata> Optional<T> delete(Ref<T> ref, DeleteOptions options) {
+    if (ref.type() == Job.class && off(Protection.JOB_UID)) {
+      options.setPreconditions(null);
+    }
+    if (off(Protection.FOREGROUND_DELETION)) {
+      options.setPropagationPolicy(null);
+    }
+    return api.delete(ref, options);
+  }
+
+  @Override
+  public void evict(Eviction eviction) {
+    api.evict(eviction);
+  }
+
+  @Override
+  public <T extends HasMetadata> Watch watch(
+      Query<T> query, ItemStore<T> store, Consumer<String> listed) {
+    return api.watch(query, store, listed);
+  }
+
+  private String withoutTests(Ref<?> ref, String patch) {
+    return JsonMapper.shared()
+        .writeValueAsString(
+            JsonMapper.shared()
+                .readTree(patch)
+                .valueStream()
+                .filter(
+                    each ->
+                        !(each.path("op").asString().equals("test")
+                            && dropsTest(ref, each.path("path").asString())))
+                .toList());
+  }
+
+  private boolean dropsTest(Ref<?> ref, String path) {
+    if (ref.type() == Node.class) {
+      return off(path.equals("/metadata/uid") ? Protection.NODE_UID : Protection.NODE_PRECONDITION);
+    }
+    return ref.type() == NodeWright.class
+        && path.equals("/metadata/resourceVersion")
+        && off(Protection.STATUS_VERSION);
+  }
+
+  private boolean off(Protection protection) {
+    return !protections.on(protection);
+  }
+}

@@ -1,0 +1,162 @@
+package io.nodewright.simulation.operator;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.simulation.chance.Dice;
+import io.nodewright.simulation.fault.RequestFacts;
+import io.nodewright.simulation.fault.RequestFate;
+import io.nodewright.simulation.server.ApiClient;
+import io.nodewright.simulation.server.ApiFailure;
+import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.time.Agenda;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Carries one process's requests to the API server and back, with the scenario's delays and
+/// faults.
+final class Network {
+  private static final Duration LATENCY = Duration.ofMillis(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+  private final Surroundings world;
+  private final String instance;
+  private final SimulatedScheduler scheduler;
+  private final WritePlan plan;
+  private final Map<String, Instant> lastDecisions = new HashMap<>();
+  private final SortedMap<Long, InFlight> inFlight = new TreeMap<>();
+  private long requests;
+
+  private record InFlight(Agenda.Entry scheduled, Runnable arrive) {}
+
+  Network(Surroundings world, String instance, SimulatedScheduler scheduler, WritePlan plan) {
+    this.world = world;
+    this.instance = instance;
+    this.scheduler = scheduler;
+    this.plan = plan;
+  }
+
+  /// Sends a request and blocks the calling task until it is answered or times out.
+  <T> T send(String verb, Kind<?> kind, String name, Function<ApiClient, T> call) {
+    RequestFacts request =
+        new RequestFacts(instance, verb, kind.name(), name, requests++, world.agenda().now());
+    Exchange<T> exchange = new Exchange<>(request, call);
+    WritePlan.Fate planned = request.writes() ? plan.next() : WritePlan.Fate.GOES_ON;
+    scheduler.block(
+        wake -> {
+          switch (planned) {
+            case GOES_ON -> exchange.travel(world.faults().request(request), wake);
+            case ANSWER_IS_LOST ->
+                exchange.travel(new RequestFate.AnswerLost(LATENCY, TIMEOUT), wake);
+            case DIES_BEFORE -> world.agenda().soon("crash", plan::die);
+            case DIES_AFTER -> exchange.serveAfter(LATENCY, plan::die);
+          }
+        });
+    return exchange.response();
+  }
+
+  void decided(String nodeWright) {
+    lastDecisions.put(nodeWright, world.agenda().now());
+  }
+
+  /// The process has died: each request in flight may or may not arrive.
+  void died(Dice dice) {
+    inFlight.forEach(
+        (number, request) -> {
+          if (dice.happens(0.5, "arrives", number)) {
+            world.counts().fired("operator died, its request arrived");
+          } else {
+            request.scheduled().cancel();
+            world.counts().fired("operator died, its request was lost");
+          }
+        });
+    inFlight.clear();
+  }
+
+  /// The process has frozen: requests in flight arrive when it thaws.
+  void frozen(Instant until) {
+    for (InFlight request : inFlight.values()) {
+      request.scheduled().cancel();
+      world.agenda().at(until, "late request", request.arrive());
+      world.counts().fired("late request of a frozen operator");
+    }
+    inFlight.clear();
+  }
+
+  private final class Exchange<T> {
+    private final RequestFacts request;
+    private final Function<ApiClient, T> call;
+    private final String what;
+    private final SimulatedScheduler.Cause cause = scheduler.cause();
+    private final Instant lastDecision =
+        lastDecisions.getOrDefault(cause.nodeWright(), cause.decidedAt());
+    private boolean answered;
+    private @Nullable T result;
+    private @Nullable ApiFailure failure;
+
+    Exchange(RequestFacts request, Function<ApiClient, T> call) {
+      this.request = request;
+      this.call = call;
+      this.what = request.verb() + " " + request.kind();
+    }
+
+    void travel(RequestFate fate, Runnable wake) {
+      switch (fate) {
+        case RequestFate.Served(Duration there, Duration back) -> {
+          answered = true;
+          serveAfter(there, () -> scheduler.callAfter(back, what, wake));
+        }
+        case RequestFate.Refused(Duration after, int code) -> {
+          world.counts().fired("request refused with " + code);
+          answered = true;
+          failure = new ApiFailure(code, "Injected", "injected failure");
+          scheduler.callAfter(after, what, wake);
+        }
+        case RequestFate.NeverArrived(Duration after) -> {
+          world.counts().fired("request never arrived");
+          scheduler.callAfter(after, what, wake);
+        }
+        case RequestFate.AnswerLost(Duration there, Duration after) -> {
+          world.counts().fired("answer lost");
+          serveAfter(there, () -> {});
+          scheduler.callAfter(after, what, wake);
+        }
+      }
+    }
+
+    void serveAfter(Duration latency, Runnable then) {
+      Runnable arrive =
+          () -> {
+            inFlight.remove(request.number());
+            world.origin().serve(cause.decidedAt(), lastDecision, this::serve);
+            then.run();
+          };
+      inFlight.put(
+          request.number(), new InFlight(world.agenda().after(latency, what, arrive), arrive));
+    }
+
+    private void serve() {
+      try {
+        result = call.apply(world.server().as(Writer.name(instance, cause.nodeWright())));
+      } catch (ApiFailure e) {
+        failure = e;
+      }
+    }
+
+    T response() {
+      if (!answered) {
+        throw new KubernetesClientException("no response");
+      }
+      if (failure != null) {
+        throw new KubernetesClientException(
+            failure.text(), failure.code(), failure.status().orElse(null));
+      }
+      return Objects.requireNonNull(result);
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package io.nodewright.simulation.operator;
+
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.simulation.chance.Dice;
+import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.Coroutine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The tasks of one process, as coroutines in virtual time. A frozen process resumes them late, and
+/// a dead one never does.
+final class SimulatedScheduler implements Scheduler {
+  private final Agenda agenda;
+  private final Dice dice;
+  private final Instant started;
+  private final Set<Coroutine> tasks = new LinkedHashSet<>();
+  private @Nullable Coroutine current;
+  private Cause cause = new Cause("", Instant.EPOCH);
+  private Duration clockSkew = Duration.ZERO;
+  private Instant frozenUntil = Instant.MIN;
+  private boolean dead;
+  private long draws;
+
+  /// The reconcile for which code runs. Tasks inherit it, so that invariants can attribute writes.
+  record Cause(String nodeWright, Instant decidedAt) {}
+
+  SimulatedScheduler(Agenda agenda, Dice dice) {
+    this.agenda = agenda;
+    this.dice = dice;
+    this.started = agenda.now();
+  }
+
+  @Override
+  public Instant instant() {
+    return agenda.now().plus(clockSkew);
+  }
+
+  @Override
+  public long nanoTime() {
+    return Duration.between(started, agenda.now()).toNanos();
+  }
+
+  @Override
+  public Duration jitter(Duration ceiling) {
+    return dice.between(ceiling.dividedBy(2), ceiling, "jitter", draws++);
+  }
+
+  @Override
+  public void after(Duration delay, Runnable body) {
+    Cause inherited = cause;
+    callAfter(delay, "task", () -> resume(new Coroutine(body), inherited));
+  }
+
+  @Override
+  public void sleep(Duration duration) {
+    if (duration.isPositive()) {
+      block(wake -> callAfter(duration, "sleep", wake));
+    }
+  }
+
+  @Override
+  public void await(CompletableFuture<?> signal) {
+    if (!signal.isDone()) {
+      block(
+          wake -> {
+            var _ = signal.thenRun(() -> callAfter(Duration.ZERO, "signal", wake));
+          });
+    }
+  }
+
+  /// Suspends the calling task until an event runs the callback that `arrange` is given.
+  void block(Consumer<Runnable> arrange) {
+    Coroutine task =
+        Objects.requireNonNull(current, "a reconcile or watch callback tried to block");
+    Cause own = cause;
+    arrange.accept(() -> resume(task, own));
+    task.suspend();
+  }
+
+  /// Like [#call], after a delay.
+  Agenda.Entry callAfter(Duration delay, String what, Runnable callback) {
+    return agenda.after(delay, what, () -> call(what, callback));
+  }
+
+  /// Runs a non-blocking callback as soon as the process is able to.
+  void call(String what, Runnable callback) {
+    if (agenda.now().isBefore(frozenUntil)) {
+      agenda.at(frozenUntil, what, () -> call(what, callback));
+    } else if (!dead) {
+      callback.run();
+    }
+  }
+
+  Cause cause() {
+    return cause;
+  }
+
+  void reconciling(String nodeWright) {
+    cause = new Cause(nodeWright, agenda.now());
+  }
+
+  void shiftClock(Duration by) {
+    clockSkew = by;
+  }
+
+  void freeze(Instant until) {
+    frozenUntil = until;
+  }
+
+  void kill() {
+    dead = true;
+    tasks.forEach(Coroutine::cancel);
+    tasks.clear();
+  }
+
+  boolean dead() {
+    return dead;
+  }
+
+  private void resume(Coroutine task, Cause own) {
+    current = task;
+    cause = own;
+    if (task.resume()) {
+      tasks.remove(task);
+    } else {
+      tasks.add(task);
+    }
+    current = null;
+  }
+}

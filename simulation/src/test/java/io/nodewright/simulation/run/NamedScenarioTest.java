@@ -1,0 +1,52 @@
+package io.nodewright.simulation.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.nodewright.api.job.JobViews;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.simulation.mutant.Protections;
+import io.nodewright.simulation.operator.WritePlan;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.server.Change;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class NamedScenarioTest {
+  @ParameterizedTest
+  @EnumSource
+  void holdsEveryInvariant(NamedScenario named) {
+    for (int seed = 0; seed < 3; seed++) {
+      run(named.withTiming(seed), new Chronicle());
+    }
+  }
+
+  @Test
+  void aConfigInterruptRunsOnceOnEachNode() {
+    List<String> interrupted = new ArrayList<>();
+    run(
+        NamedScenario.CONFIG_EDIT_REQUIRES_A_REBOOT.withTiming(0),
+        new Chronicle() {
+          @Override
+          void changed(Change<?> change) {
+            if (change.before() == null && change.after() instanceof Job job) {
+              JobViews.of(job)
+                  .map(JobFacts::key)
+                  .filter(key -> key.stage().isInterrupt())
+                  .ifPresent(key -> interrupted.add(key.node()));
+            }
+          }
+        });
+    assertEquals(List.of("n0", "n1", "n2"), interrupted);
+  }
+
+  private static void run(Scenario scenario, Chronicle chronicle) {
+    assertEquals(
+        List.of(),
+        Run.of(scenario, Protections.ALL, WritePlan.none(), chronicle).findings().violations(),
+        "timing " + scenario.seed());
+  }
+}

@@ -1,0 +1,161 @@
+package io.nodewright.simulation.run;
+
+import io.nodewright.api.v1alpha1.DefaultCompartment;
+import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.api.v1alpha1.DeploymentPolicySpec;
+import io.nodewright.api.v1alpha1.FixedStrategy;
+import io.nodewright.api.v1alpha1.InterruptionBudget;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.v1alpha1.NodeWrightSpec;
+import io.nodewright.api.v1alpha1.PolicyBudget;
+import io.nodewright.api.v1alpha1.PolicyStrategy;
+import io.nodewright.simulation.controller.Workload;
+import io.nodewright.simulation.scenario.Deed;
+import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.PackageDraft;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.SpecDraft;
+import io.nodewright.simulation.scenario.Trouble;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/// Builds a scenario by hand. It starts with the NodeWright `alpha`, whose package `aide` has the
+/// file `a.conf` and can be uninstalled. Nodes are named `n0`, `n1` and so on; times are in
+/// seconds.
+final class ScenarioBuilder {
+  private static final int CALM = 120;
+
+  private final List<Scenario.NodePlan> nodes;
+  private final Map<String, NodeWrightSpec> specs = new TreeMap<>();
+  private final List<DeploymentPolicy> policies = new ArrayList<>();
+  private final List<Workload> workloads = new ArrayList<>();
+  private final List<Disturbance> disturbances = new ArrayList<>();
+  private boolean reapplyOnReboot;
+
+  private ScenarioBuilder(int size) {
+    nodes = IntStream.range(0, size).mapToObj(i -> new Scenario.NodePlan("n" + i, "east")).toList();
+    specs.put("alpha", spec(100));
+  }
+
+  static ScenarioBuilder nodes(int size) {
+    return new ScenarioBuilder(size);
+  }
+
+  /// Adds the NodeWright `beta`, which waits for `alpha` on each `node` or on `all` nodes.
+  ScenarioBuilder thenBeta(String sequencing) {
+    specs.put("beta", spec(200));
+    return alpha(spec -> SpecDraft.withOrder(spec, 100, sequencing));
+  }
+
+  ScenarioBuilder budget(int count) {
+    return alpha(
+        spec -> SpecDraft.withRollout(spec, new InterruptionBudget(null, count), "", null));
+  }
+
+  /// One node at a time, stopping at the first failure.
+  ScenarioBuilder canaryPolicy() {
+    DeploymentPolicy policy = new DeploymentPolicy();
+    policy.getMetadata().setName("canary");
+    PolicyStrategy strategy = new PolicyStrategy(new FixedStrategy(1, 100, 1, 100), null, null);
+    policy.setSpec(
+        new DeploymentPolicySpec(
+            new DefaultCompartment(new PolicyBudget(null, 3), strategy), List.of(), true));
+    policies.add(policy);
+    return alpha(spec -> SpecDraft.withRollout(spec, null, "canary", null));
+  }
+
+  ScenarioBuilder runtimeRequired() {
+    specs.replaceAll((_, spec) -> SpecDraft.withGate(spec, null, true, true, false));
+    return this;
+  }
+
+  ScenarioBuilder reapplyOnReboot() {
+    reapplyOnReboot = true;
+    return this;
+  }
+
+  /// Gives the package an interrupt, and the cluster a workload to drain.
+  ScenarioBuilder interrupt(String type) {
+    workloads.add(new Workload("web", Workload.Form.REPLICAS, 4, 0, 30, false));
+    return aide(draft -> draft.interrupt(type));
+  }
+
+  ScenarioBuilder aide(UnaryOperator<PackageDraft> edit) {
+    return alpha(
+        spec ->
+            SpecDraft.withPackages(
+                spec,
+                packages -> {
+                  packages.replaceAll((_, each) -> edit.apply(PackageDraft.of(each)).definition());
+                  return packages;
+                }));
+  }
+
+  ScenarioBuilder at(int second, Deed deed) {
+    disturbances.add(new Disturbance.Act(disturbances.size(), Duration.ofSeconds(second), deed));
+    return this;
+  }
+
+  /// Repeats an action for a minute, to hit a short race window.
+  ScenarioBuilder every(int seconds, Deed deed) {
+    for (int second = seconds; second <= 60; second += seconds) {
+      at(second, deed);
+    }
+    return this;
+  }
+
+  /// Injects a fault until everything is repaired.
+  ScenarioBuilder from(int second, Trouble trouble) {
+    disturbances.add(
+        new Disturbance.Spell(
+            disturbances.size(), Duration.ofSeconds(second), Duration.ofSeconds(CALM), trouble));
+    return this;
+  }
+
+  /// @param seed decides latencies, step durations and which requests a fault hits
+  Scenario build(long seed) {
+    List<NodeWright> nodeWrights = new ArrayList<>();
+    specs.forEach(
+        (name, spec) -> {
+          NodeWright each = new NodeWright();
+          each.getMetadata().setName(name);
+          each.setSpec(spec);
+          nodeWrights.add(each);
+        });
+    var settings =
+        new Scenario.Settings(
+            1,
+            Duration.ofMinutes(2),
+            Duration.ofMinutes(5),
+            Duration.ofMinutes(5),
+            reapplyOnReboot);
+    return new Scenario(
+        seed,
+        settings,
+        nodes,
+        policies,
+        nodeWrights,
+        workloads,
+        disturbances,
+        Duration.ofSeconds(CALM));
+  }
+
+  private ScenarioBuilder alpha(UnaryOperator<NodeWrightSpec> edit) {
+    specs.computeIfPresent("alpha", (_, spec) -> edit.apply(spec));
+    return this;
+  }
+
+  private static NodeWrightSpec spec(int priority) {
+    PackageDraft aide =
+        PackageDraft.of("1.0.0", "example/aide")
+            .config(_ -> Map.of("a.conf", "first"))
+            .uninstall(true, false);
+    return SpecDraft.of(
+        "", 0, "", false, priority, "node", false, Map.of("aide", aide.definition()));
+  }
+}
