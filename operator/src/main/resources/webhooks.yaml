@@ -1,4 +1,4 @@
-# The webhooks of our kinds (contract 01 section 1, 08 section 6). ${fullname}, ${namespace} and ${service} are
+# The webhooks of our kinds. ${fullname}, ${namespace} and ${service} are
 # filled in; nobody fills in caBundle here: the operator does, or cert-manager.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

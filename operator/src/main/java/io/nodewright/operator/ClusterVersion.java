@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.VersionInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Warns of clusters that lack what we build on (08 §15).
+/// Warns of clusters that lack what we build on.
 final class ClusterVersion {
 
   private static final int COMPLETE = 31;

@@ -43,8 +43,7 @@ public final class OperatorMain {
                 .unstarted(
                     () -> {
                       process.stop();
-                      // A process that was told to stop and did ended well (08 §3.1); the JVM
-                      // would say 143.
+                      // A process that was told to stop and did ended well; the JVM would say 143.
                       Runtime.getRuntime().halt(exitCode.get());
                     }));
     try {

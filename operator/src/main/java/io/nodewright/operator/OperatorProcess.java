@@ -134,7 +134,7 @@ final class OperatorProcess {
     Thread.ofVirtual().start(() -> ClusterVersion.check(client));
   }
 
-  /// Ends in order: no pass begins, requests in flight end, the lease is given back.
+  /// Ends in order: no reconcile begins, requests in flight end, the lease is given back.
   void stop() {
     stopping.set(true);
     LOG.info("stopping");

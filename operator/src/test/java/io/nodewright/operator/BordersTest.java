@@ -12,7 +12,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.Optional;
 
-/// The module's borders (design "The house", style rules 1, 4 and 5).
+/// The module's borders.
 @AnalyzeClasses(
     packages = "io.nodewright.operator",
     importOptions = ImportOption.DoNotIncludeTests.class)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Contract 08 §15: what is said at start of a cluster that is too old.
+/// What is said at start of a cluster that is too old.
 class ClusterVersionTest {
 
   private final FakeApiServer server = new FakeApiServer();

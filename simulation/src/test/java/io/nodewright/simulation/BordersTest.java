@@ -67,7 +67,7 @@ class BordersTest {
           .that()
           .resideInAnyPackage(
               "io.nodewright.simulation.time..",
-              "io.nodewright.simulation.chance..",
+              "io.nodewright.simulation.random..",
               "io.nodewright.simulation.fault..",
               "io.nodewright.simulation.server..",
               "io.nodewright.simulation.controller..",
@@ -77,7 +77,7 @@ class BordersTest {
           .dependOnClassesThat()
           .resideInAnyPackage(
               "io.nodewright.simulation.operator..",
-              "io.nodewright.simulation.people..",
+              "io.nodewright.simulation.user..",
               "io.nodewright.simulation.scenario..",
               "io.nodewright.simulation.invariant..",
               "io.nodewright.simulation.run..");

@@ -9,8 +9,7 @@ import io.nodewright.controller.publish.StatusWriter;
 import io.nodewright.engine.action.Action;
 import java.time.InstantSource;
 
-/// Performs each kind of action with the writer of its object: one `case` per action, and no other
-/// branch on the domain.
+/// Dispatches each action to the writer for its kind of object.
 public final class ActionPerformer implements Performer {
 
   private final NodeWrites nodes;
@@ -23,8 +22,8 @@ public final class ActionPerformer implements Performer {
   private final StatusWriter statuses;
   private final EventWriter events;
 
-  /// @param watched told what becomes of pods
-  /// @param refusals filled with creates that are refused
+  /// @param watched receives the results of evictions
+  /// @param refusals receives rejected creates
   public ActionPerformer(
       KubeApi api,
       InstantSource clock,
@@ -105,7 +104,7 @@ public final class ActionPerformer implements Performer {
       case Action.CreateStageJob(var job) -> jobs.reread(job);
       case Action.CreateInterruptJob(var job) -> jobs.reread(job);
       case Action.EndInterruptJob end -> jobs.reread(end.seen());
-      case Action.EvictPod _, Action.DeletePod _ -> {} // no answer of theirs ends a list
+      case Action.EvictPod _, Action.DeletePod _ -> {} // their failures end no sequence
       case Action.DeleteJob delete -> jobs.reread(delete.seen());
       case Action.SuspendJob suspend -> jobs.reread(suspend.seen());
       case Action.MarkJobProcessed mark -> jobs.reread(mark.seen());

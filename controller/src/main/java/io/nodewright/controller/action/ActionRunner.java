@@ -20,9 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// Runs the lists of decisions, each on a virtual thread of its own, and wakes passes as they end.
-/// Nothing waits for them: a node whose list runs is [#busyNodes], and nothing new is decided for
-/// it.
+/// Runs each action sequence of a decision as a task, and enqueues reconciles as they end.
+/// Reconciles do not wait for sequences; they skip the [#busyNodes].
 public final class ActionRunner {
 
   private static final ActionSequence.Result NOTHING_DONE =
@@ -40,8 +39,6 @@ public final class ActionRunner {
   private long sequences;
   private volatile boolean stopping;
 
-  /// @param performer performs single actions
-  /// @param queue woken as lists end
   /// @param internalErrors receives unexpected exceptions, after they are logged
   public ActionRunner(
       Performer performer,
@@ -55,8 +52,8 @@ public final class ActionRunner {
     this.internalErrors = internalErrors;
   }
 
-  /// Starts the lists of a decision; returns at once. A list for a place whose earlier list still
-  /// runs is dropped: it was decided without what that one does, and its end wakes a pass.
+  /// Starts a decision's sequences and returns at once. A sequence whose target is still busy is
+  /// dropped, because it was decided without the result of the running one.
   public void start(Decision decision) {
     String nodeWright = decision.nodeWright();
     for (NodeActions sequence : decision.nodes()) {
@@ -68,12 +65,12 @@ public final class ActionRunner {
     }
   }
 
-  /// How many lists run or wait for their turn.
+  /// How many sequences are running or waiting to send.
   public synchronized int running() {
     return running.size();
   }
 
-  /// Nodes whose list runs, each with the NodeWright that it is of.
+  /// The nodes with a running sequence, each mapped to the sequence's NodeWright.
   public synchronized SortedMap<String, String> busyNodes() {
     SortedMap<String, String> busy = new TreeMap<>();
     running.forEach(
@@ -86,8 +83,8 @@ public final class ActionRunner {
     return busy;
   }
 
-  /// Whether the list that is about the NodeWright itself runs. Its end then wakes that NodeWright:
-  /// nothing is decided on a status that is being written.
+  /// Whether the NodeWright's own sequence is running. If so, the NodeWright is enqueued when it
+  /// ends.
   public synchronized boolean ownSequenceRunning(String nodeWright) {
     Target target = new Target.OfNodeWright(nodeWright);
     if (!running.containsKey(target)) {
@@ -97,9 +94,7 @@ public final class ActionRunner {
     return true;
   }
 
-  /// Lets requests in flight end and begins no other.
-  ///
-  /// @param bound how long this waits for them
+  /// Starts no further action, and waits up to `bound` for requests in flight.
   public void stop(Duration bound) throws InterruptedException {
     stopping = true;
     long end = scheduler.nanoTime() + bound.toNanos();
@@ -136,7 +131,7 @@ public final class ActionRunner {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      // A bug of ours: it stays with this place, and is tried again like a refusal.
+      // Confine the failure to this target.
       log(LOG.atError().setCause(e), target, nodeWright)
           .log("action failed with an internal error; retrying with back-off");
       internalErrors.accept(e);
@@ -146,9 +141,7 @@ public final class ActionRunner {
     }
   }
 
-  /// Says how a list ended.
-  ///
-  /// @return how long its place stays busy all the same, so that nothing is tried in a hot loop
+  /// Logs a sequence's result, and returns how long its target must back off.
   private Duration ended(Target target, String nodeWright, ActionSequence.Result result) {
     return switch (result) {
       case ActionSequence.Result.Completed _ -> forget(target);
@@ -173,7 +166,7 @@ public final class ActionRunner {
     return Duration.ZERO;
   }
 
-  /// Nothing after a first failure, since what failed was read anew; then longer each time.
+  /// The first retry is immediate, because the object has just been read again.
   private synchronized Duration backOff(Target target) {
     int count = failures.merge(target, 1, Integer::sum);
     if (count == 1) {
@@ -218,7 +211,7 @@ public final class ActionRunner {
     };
   }
 
-  /// What a list is for; one at a time each.
+  /// What a sequence acts on. Each target runs one sequence at a time.
   private sealed interface Target {
     record OfNode(String node) implements Target {}
 

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// One list, from its first action to its last or to the first that fails.
+/// Runs actions in order, up to the first that fails.
 final class ActionSequence {
 
-  /// Tries of a request that a busy API server did not take, before the list ends: 9 s or so.
+  /// Attempts at a request that the API server answers with 429 or 5xx, about 9 s in all.
   private static final int MAX_ATTEMPTS = 8;
 
   private final Performer performer;
@@ -37,10 +37,7 @@ final class ActionSequence {
     this.actions = actions;
   }
 
-  /// Runs the list.
-  ///
-  /// @return how it ended; nothing of it is decided on before this returns
-  /// @throws InterruptedException when the process ends
+  /// Returns only when the caches reflect whatever the sequence wrote.
   Result run() throws InterruptedException {
     SequenceContext context = new SequenceContext(actions);
     boolean changed = false;
@@ -91,8 +88,7 @@ final class ActionSequence {
     }
   }
 
-  /// Reads what a failed action was on, for as long as it takes: until then nothing is decided on
-  /// it.
+  /// Refreshes the object of a failed write, which may have been stored. Retries indefinitely.
   private void reread(Result.Failed failed) throws InterruptedException {
     boolean unknown =
         switch (failed.failure().kind()) {
@@ -106,7 +102,7 @@ final class ActionSequence {
         return;
       } catch (KubernetesClientException e) {
         if (Failure.of(e).kind() == Failure.Kind.REFUSED) {
-          return; // what may not be read is not decided on by what is written
+          return; // a forbidden read will not succeed by retrying
         }
       } finally {
         gate.leave();
@@ -123,17 +119,17 @@ final class ActionSequence {
     return left.compareTo(right) > 0 ? left : right;
   }
 
-  /// How a list ended.
+  /// How a sequence ended.
   sealed interface Result {
-    /// With its last action.
+    /// Every action succeeded.
     ///
-    /// @param changed whether a pass may find something else than before
+    /// @param changed whether the next snapshot may differ
     record Completed(boolean changed) implements Result {}
 
-    /// With an action that could not be done, for a reason that the next snapshot shows.
+    /// An action has to wait, for a reason that the next snapshot shows.
     record Held(Action action, String why) implements Result {}
 
-    /// With a request that failed.
+    /// A request failed.
     record Failed(Action action, Failure failure) implements Result {}
   }
 }

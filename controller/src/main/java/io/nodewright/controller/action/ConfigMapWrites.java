@@ -20,7 +20,7 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.Refusal;
 
-/// Writes on package ConfigMaps (03 §10.1, §11.1).
+/// Writes package ConfigMaps.
 final class ConfigMapWrites {
 
   private final KubeApi api;
@@ -69,8 +69,8 @@ final class ConfigMapWrites {
     return patch(action.seen(), PatchType.JSON, ConfigMapPatches.replace(action));
   }
 
-  /// What the API server refuses for good, such as data that is too large, is remembered like a
-  /// refused create: it is told, and tried again later (03 §10.1).
+  /// A rejected patch, such as one with too much data, is reported and retried like a rejected
+  /// create.
   private Outcome patch(ConfigMapView seen, PatchType type, String body) {
     JobKey claim = new JobKey(seen.nodeWright(), seen.ref(), Stage.APPLY, "");
     try {
@@ -129,7 +129,7 @@ final class ConfigMapWrites {
     };
   }
 
-  /// One that carries our label is adopted (03 §11.1); any other is not touched.
+  /// Adopts an ownerless ConfigMap, but only if it has our label.
   private Outcome adopt(Owner owner, ConfigMap found, JobKey claim, String object) {
     String label = Absent.map(found.getMetadata().getLabels()).get(Keys.NAME);
     if (!owner.name().equals(label)) {

@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 
 /// What the failure of a create means.
 enum CreateFailure {
-  /// An object of that name is there.
+  /// The name is taken.
   EXISTS,
-  /// The API server does not allow it: quota, admission, an invalid field (03 §11.1).
+  /// Rejected by quota, admission or validation.
   REFUSED,
-  /// Something that is no verdict on the object.
+  /// A transient failure.
   OTHER;
 
   static CreateFailure answer(KubernetesClientException e) {

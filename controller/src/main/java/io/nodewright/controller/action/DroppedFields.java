@@ -7,8 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Notices fields of Jobs that the API server did not keep: one that is too old, or a proxy before
-/// it, drops them without a word (08 §15). Said once in the life of a process.
+/// Warns once if an old API server or a proxy silently drops fields of our Jobs.
 final class DroppedFields {
 
   private static final Logger LOG = LoggerFactory.getLogger(DroppedFields.class);
@@ -37,7 +36,7 @@ final class DroppedFields {
         && stored.getSpec().getPodFailurePolicy() == null) {
       dropped.add("podFailurePolicy (evictions count against the backoff limit)");
     }
-    if (stored.getSpec().getSuspend() == null) { // one that knows it fills it in
+    if (stored.getSpec().getSuspend() == null) { // a server that supports it sets a default
       dropped.add("suspend (a pause cannot stop a running stage)");
     }
     return dropped;

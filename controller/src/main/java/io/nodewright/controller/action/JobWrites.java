@@ -24,8 +24,8 @@ import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.snapshot.Refusal;
 import java.util.Optional;
 
-/// Writes on Jobs and their Pods (03 §11 to §16). The name of a Job is a claim: that it is there
-/// already, and ours, is success.
+/// Writes Jobs and their pods. Job names are deterministic, so a create that finds our own Job has
+/// succeeded.
 final class JobWrites {
 
   private final KubeApi api;
@@ -132,8 +132,7 @@ final class JobWrites {
     caches.attempts().refresh(api, Ref.pod(namespace, action.pod()), action.uid());
   }
 
-  /// 03 §11.1, as far as it is about whose the Job is; what becomes of a Job of ours is decided,
-  /// when the next pass sees it.
+  /// Determines who owns an existing Job. If we do, the next reconcile decides what becomes of it.
   private Outcome existing(
       JobKey key, String nodeWrightUid, Job wanted, KubernetesClientException exists) {
     // If it has just been deleted, the conflict is retried with back-off.

@@ -7,7 +7,7 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.Refusal;
 
-/// Looks again at objects of others under names that we need (03 §11.1).
+/// Checks whether a foreign object still has a name that we need.
 final class NameConflicts {
 
   private final KubeApi api;

@@ -22,8 +22,7 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.Refusal;
 import java.util.Optional;
 
-/// Writes on node-metadata ConfigMaps (03 §10.2). Their content is never read back: whoever writes
-/// last has seen the node last.
+/// Writes node-metadata ConfigMaps. Their content is never read back; the last write wins.
 final class NodeMetadata {
 
   private final KubeApi api;
@@ -83,7 +82,7 @@ final class NodeMetadata {
     caches.metadata().refresh(api, Ref.configMap(namespace, seen.name()), seen.uid());
   }
 
-  /// @return false when that ConfigMap is not there any more
+  /// @return false if the ConfigMap no longer exists
   private boolean replace(MetadataView known, ConfigMap wanted) {
     String body = ConfigMapPatches.rewrite(known.uid(), wanted);
     try {
@@ -140,7 +139,7 @@ final class NodeMetadata {
     return refused(context, Refusal.Kind.NAME_TAKEN, wanted, "the name belongs to another owner");
   }
 
-  /// Remembered for the Job that waits for it in the list: without its ConfigMap it cannot start.
+  /// Records the refusal under the sequence's Job, which cannot start without the ConfigMap.
   private Outcome refused(
       SequenceContext context, Refusal.Kind kind, ConfigMap wanted, String message) {
     context

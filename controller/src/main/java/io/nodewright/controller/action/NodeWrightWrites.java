@@ -11,8 +11,7 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.List;
 
-/// Writes on the metadata of NodeWrights: merge patches of finalizers and of our annotations, which
-/// leave the spec as its author wrote it (01 §0).
+/// Patches the finalizers and annotations of NodeWrights, never their specs.
 final class NodeWrightWrites {
 
   private final KubeApi api;
@@ -47,8 +46,8 @@ final class NodeWrightWrites {
     caches.nodeWrights().refresh(api, Ref.nodeWright(seen.name()), seen.uid());
   }
 
-  /// Others' finalizers are in the same list. They are read here, and the patch names the version
-  /// that was decided on: a change in between is a conflict.
+  /// A merge patch replaces the whole list, so it needs the other finalizers. Its resourceVersion
+  /// precondition catches concurrent changes.
   private List<String> storedFinalizers(NodeWrightView seen) {
     return api.get(Ref.nodeWright(seen.name()))
         .map(live -> Absent.list(live.getMetadata().getFinalizers()))

@@ -23,8 +23,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/// Writes on nodes. Each is conditional on the node's UID and on our own keys, never on the whole
-/// object: a heartbeat is no conflict.
+/// Writes nodes. Patches test the UID and our own keys rather than the resourceVersion, so that
+/// heartbeats cause no conflicts.
 final class NodeWrites {
 
   /// A JSON Patch that does not apply, among others.
@@ -62,8 +62,8 @@ final class NodeWrites {
     return Outcome.DONE;
   }
 
-  /// A refusal is told on the node, which stays out of use for us (RE4); a test that failed is
-  /// none.
+  /// Emits a warning event if the taint is rejected, because work on the node cannot start without
+  /// it.
   Outcome taint(Action.TaintNode action, SequenceContext context) {
     try {
       send(
@@ -104,16 +104,16 @@ final class NodeWrites {
       if (e.getCode() != UNPROCESSABLE || Failure.of(e).kind() != Failure.Kind.PRECONDITION) {
         throw e;
       }
-      // Either our keys changed, or the node has no annotation at all, where no test below that map
-      // can hold.
+      // Either our keys changed, or the node has no annotations map, which fails any test inside
+      // it.
       answered = send(seen, unannotated.get().orElseThrow(() -> e));
     }
     caches.nodes().answered(answered);
     context.node(answered);
   }
 
-  /// The same patch of the node as it is now, whose version it names: a heartbeat since the
-  /// decision is no conflict, another holder of the cordon is.
+  /// Moves the patch to the live resourceVersion. A heartbeat since the decision is tolerated;
+  /// another owner of the cordon is a conflict.
   private Action.PatchNode rebased(Action.PatchNode decided, Node now) {
     String nodeWright = decided.nodeWright();
     NodeView seen = decided.seen();
@@ -136,7 +136,7 @@ final class NodeWrites {
     return Outcome.DONE;
   }
 
-  /// Looks for nodes that are not seen any more; those that are there are seen again.
+  /// Verifies that nodes missing from the cache are deleted, and caches any that are not.
   Outcome confirmGone(Action.ConfirmGone confirm) {
     SortedSet<String> there = new TreeSet<>();
     for (String name : confirm.nodes()) {
@@ -151,7 +151,7 @@ final class NodeWrites {
         : new Outcome.Ended("nodes missing from the cache: " + Texts.some(there));
   }
 
-  /// Looks whether the node still is as it was decided on.
+  /// Verifies with a live read that the node is as the decision saw it.
   Outcome confirm(Action.ConfirmNode confirm) {
     NodeView seen = confirm.seen();
     return reread(seen)

@@ -3,19 +3,19 @@ package io.nodewright.controller.action;
 /// How one action ended.
 sealed interface Outcome {
 
-  /// It did what it was to do, or that was done already.
+  /// The action succeeded or was unnecessary.
   ///
-  /// @param changed whether a pass may find something else than before
+  /// @param changed whether the next snapshot may differ
   record Done(boolean changed) implements Outcome {}
 
-  /// It did not, and that is known to whom it concerns: the list ends.
+  /// The action cannot proceed, so its sequence ends.
   ///
   /// @param why for the log
   record Ended(String why) implements Outcome {}
 
-  /// Done, and something is not as before.
+  /// Something changed.
   Outcome DONE = new Done(true);
 
-  /// Nothing was to be done.
+  /// Nothing changed.
   Outcome UNCHANGED = new Done(false);
 }

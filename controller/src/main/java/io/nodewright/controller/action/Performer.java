@@ -2,20 +2,15 @@ package io.nodewright.controller.action;
 
 import io.nodewright.engine.action.Action;
 
-/// Performs single actions; the port between the runner of lists and the cluster.
+/// Performs single actions.
 interface Performer {
 
-  /// Does what the action says, under its precondition.
-  ///
-  /// @throws io.fabric8.kubernetes.client.KubernetesClientException as the API server answered
-  /// @throws io.nodewright.controller.port.FenceClosed before anything was sent
+  /// Performs an action under its precondition. Throws as `KubeApi` does.
   Outcome perform(Action action, SequenceContext context);
 
-  /// Reads what the action is on into the cache, whatever it is now.
-  ///
-  /// @throws io.fabric8.kubernetes.client.KubernetesClientException as the API server answered
+  /// Refreshes the cached copy of the action's object. Throws as `KubeApi` does.
   void reread(Action action);
 
-  /// Whether performing it sends a request before it returns, which takes its turn among others.
+  /// Whether the action sends a request itself, and so must pass the [RequestGate].
   boolean sendsAtOnce(Action action);
 }

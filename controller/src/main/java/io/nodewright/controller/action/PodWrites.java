@@ -23,8 +23,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks pods to leave, each by its UID (04 §6.3, §6.4). No answer to an eviction ends the list:
-/// what one pod's budget says is no matter of the next pod.
+/// Evicts and deletes pods by UID. A failed eviction does not end the sequence, because the next
+/// pod may have another disruption budget.
 final class PodWrites {
 
   private static final Logger LOG = LoggerFactory.getLogger(PodWrites.class);
@@ -44,7 +44,7 @@ final class PodWrites {
     this.clock = clock;
   }
 
-  /// Lists a node's pods anew.
+  /// Verifies with a live list that the decision saw all of the node's pods.
   Outcome confirm(Action.ConfirmPods confirm) {
     List<PodView> listed =
         api.list(Query.all(Pod.class).withField("spec.nodeName", confirm.node())).stream()
@@ -70,7 +70,7 @@ final class PodWrites {
                 Evictions.deletion(delete.pod(), delete.grace())));
   }
 
-  /// Sends a dry-run eviction. Only its success lets the list go on to the reboot.
+  /// Sends a dry-run eviction. The sequence continues to the reboot only if it succeeds.
   Outcome check(Action.CheckEviction check) {
     PodRef pod = check.pod();
     try {
@@ -83,7 +83,7 @@ final class PodWrites {
     }
   }
 
-  /// On whose behalf which pod goes.
+  /// A pod, its node, and the NodeWright that drains it.
   private record Call(PodRef pod, NodeView node, NodeWrightView nodeWright) {}
 
   private Outcome send(Call call, Runnable request) {
@@ -121,7 +121,7 @@ final class PodWrites {
             "Drain",
             "EvictionFailed",
             DrainTexts.evictionFailed(call.nodeWright().name(), call.pod(), message),
-            clock.instant())); // IE11
+            clock.instant()));
     pods.failed(call.pod(), call.nodeWright().name(), message);
     return Outcome.DONE;
   }

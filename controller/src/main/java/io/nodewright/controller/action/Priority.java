@@ -2,11 +2,9 @@ package io.nodewright.controller.action;
 
 import java.util.Comparator;
 
-/// Whose request is sent first: by level, and in a level the list that was handed over first, with
-/// all of its requests.
+/// The order of requests: by level, then oldest sequence first.
 ///
-/// @param level lower ones first
-/// @param number ascending, one per list
+/// @param number counts sequences as they start
 record Priority(Level level, long number) implements Comparable<Priority> {
 
   private static final Comparator<Priority> ORDER =
@@ -17,13 +15,13 @@ record Priority(Level level, long number) implements Comparable<Priority> {
     return ORDER.compare(this, other);
   }
 
-  /// What a list is about, most urgent first.
+  /// Most urgent first.
   enum Level {
-    /// A NodeWright's own list: its next pass waits for it.
+    /// A NodeWright's own sequence, which its next reconcile waits for.
     OWN,
-    /// A node that goes on with what was begun.
+    /// A node with work in progress.
     IN_PROGRESS,
-    /// A node that begins.
+    /// A node that is starting.
     NEW
   }
 }

@@ -11,8 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Creates that were refused, and when each is tried again (03 §11.1). Kept for speed: after a
-/// restart each is met once more.
+/// Rejected creates and their retry times. After a restart, each is simply attempted again.
 public final class Refusals {
 
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
@@ -24,22 +23,21 @@ public final class Refusals {
   /// Needs no lock: only one action sequence at a time writes a given key.
   private final Map<JobKey, Refusal> refusals = new ConcurrentHashMap<>();
 
-  /// @param clock of the pass
-  /// @param news told of each refusal when it is met first
+  /// @param news receives each refusal the first time it occurs
   public Refusals(InstantSource clock, Consumer<Refusal> news) {
     this.clock = clock;
     this.news = news;
   }
 
-  /// What is remembered of creates whose node and NodeWright still are; the rest is forgotten.
+  /// Returns the refusals, after dropping those whose node or NodeWright is gone.
   public Map<JobKey, Refusal> current(Predicate<JobKey> stillThere) {
     refusals.keySet().removeIf(stillThere.negate());
     return new HashMap<>(refusals);
   }
 
-  /// Remembers a refusal; the pause doubles while the same create is refused again.
+  /// Records a refusal and doubles its back-off.
   ///
-  /// @param object kind and name of what was to be created
+  /// @param object kind and name of the rejected object
   void refused(JobKey key, Refusal.Kind kind, String object, String message) {
     Instant now = clock.instant();
     Refusal before = refusals.get(key);
@@ -57,7 +55,7 @@ public final class Refusals {
     refusals.remove(key);
   }
 
-  /// As long again as it has been refused, within the bounds: 1, 2, 4 … 30 s.
+  /// The back-off equals the refusal's age, within bounds: 1, 2, 4 … 30 s.
   private static Duration longerThan(Refusal before, Instant now) {
     Duration lasted = Duration.between(before.since(), now);
     if (lasted.compareTo(FIRST_PAUSE) < 0) {

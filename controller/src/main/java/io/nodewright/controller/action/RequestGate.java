@@ -8,19 +8,16 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Where requests wait for their turn: so many in flight, so many per second, by [Priority]. A
-/// waiting virtual thread holds nothing that others need.
+/// Limits the concurrency and rate of requests, and admits them by [Priority].
 final class RequestGate {
 
-  /// Requests in flight: what one connection carries well, and far from what an API server gives
-  /// one client by default.
+  /// Fits one connection, and is well below the API server's default limit for a client.
   static final int IN_FLIGHT = 32;
 
-  /// Requests per second in the long run. A node-stage takes 6: 1,000 nodes pass a stage in 20 s,
-  /// so that their Pods are what they wait for.
+  /// A stage takes 6 requests per node, so 1,000 nodes need 20 s, less than their pods do.
   static final double PER_SECOND = 300;
 
-  /// Requests at once after a pause: a fleet of 100 nodes starts its stage without waiting.
+  /// Lets 100 nodes start a stage without waiting.
   static final double BURST = 600;
 
   private final PriorityQueue<Waiter> waiting =

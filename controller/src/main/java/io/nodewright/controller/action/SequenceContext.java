@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What the actions of one list know of each other: the node as the last patch answered it, and the
-/// Job that the list is to create.
+/// State shared by the actions of one sequence.
 final class SequenceContext {
 
   private final List<Action> actions;
@@ -22,12 +21,12 @@ final class SequenceContext {
     node = answered;
   }
 
-  /// The node as this list left it; empty when the list has not written it.
+  /// The response to the sequence's last node patch, if there was one.
   Optional<Node> node() {
     return Optional.ofNullable(node);
   }
 
-  /// The first Job that the list is to create.
+  /// The first Job that the sequence creates.
   Optional<JobKey> claim() {
     for (Action action : actions) {
       if (action instanceof Action.CreateStageJob(var job)) {

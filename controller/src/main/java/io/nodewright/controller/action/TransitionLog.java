@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// The log lines of stages that begin and end, said once, when it is done (08 §11).
+/// Logs stage transitions, once the action behind each has succeeded.
 final class TransitionLog {
 
   private static final Logger LOG = LoggerFactory.getLogger(TransitionLog.class);

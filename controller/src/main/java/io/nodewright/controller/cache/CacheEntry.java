@@ -2,15 +2,15 @@ package io.nodewright.controller.cache;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a [TrimmedCache] holds for one object name.
+/// What a [TrimmedCache] holds for one key.
 ///
-/// @param uid of the object that the view is of
-/// @param version of that object, as a number
-/// @param seenUid of the object that the watch saw last; empty when it saw none
-/// @param seenVersion of that object
-/// @param confirmedGone whether the API server said that the object is gone
-/// @param missing whether the watch shows the object no more, and the API server is being asked
-/// @param view none when the object is none of ours, or gone
+/// @param uid of the newest known object
+/// @param version its resourceVersion
+/// @param seenUid of the object that the watch delivered last; empty if none
+/// @param seenVersion that object's resourceVersion
+/// @param confirmedGone whether the API server confirmed the deletion
+/// @param missing whether the watch lost the object and a live read is pending
+/// @param view null if the object is deleted or not ours
 record CacheEntry<V>(
     String uid,
     long version,

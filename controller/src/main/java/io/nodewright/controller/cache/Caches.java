@@ -39,7 +39,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// All that this process keeps of the cluster.
+/// The controller's informer caches.
 public final class Caches {
 
   private final JobsByNode jobsByNode = new JobsByNode();
@@ -51,8 +51,8 @@ public final class Caches {
   private final TrimmedCache<ConfigMap, ConfigMapView> configMaps;
   private final TrimmedCache<ConfigMap, MetadataView> metadata;
 
-  /// @param queue woken by what was watched
-  /// @param missingObjects asks about what is not shown any more
+  /// @param queue receives the NodeWrights that a watch event concerns
+  /// @param missingObjects verifies that objects which left a watch are deleted
   public Caches(Alarm queue, Doubts missingObjects) {
     WakeRules wake = new WakeRules(queue, jobsByNode);
     NodeViews nodeViews = new NodeViews();
@@ -140,7 +140,7 @@ public final class Caches {
     return metadata;
   }
 
-  /// Whether the NodeWright and the node of a Job are known; a key without a node is of no node.
+  /// Whether the key's NodeWright exists, and its node if it names one.
   public boolean mayStillBe(JobKey key) {
     return nodeWrights.view(key.nodeWright()).isPresent()
         && (key.node().isEmpty() || nodes.view(key.node()).isPresent());

@@ -3,9 +3,8 @@ package io.nodewright.controller.cache;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/// What a process reads when it begins to lead: the Jobs that the leader before it created and that
-/// its own watch, which may be late or hang, has not shown yet. Who does not know of them begins a
-/// stage beside another one (LX4): the name of a Job tells only of its own stage.
+/// Reads unfinished Jobs from the API server at the start of each leadership term. The watch may
+/// not show the last leader's Jobs yet, and without them two stages of a package could run at once.
 public final class InitialSync {
 
   private final JobReads jobs;
@@ -13,25 +12,25 @@ public final class InitialSync {
   private final LongSupplier term;
   private final AtomicLong seenInTerm = new AtomicLong(-1);
 
-  /// @param term which time of leading this is
+  /// @param term the current leadership term
   public InitialSync(JobReads jobs, LiveReads liveReads, LongSupplier term) {
     this.jobs = jobs;
     this.liveReads = liveReads;
     this.term = term;
   }
 
-  /// Looks, for as long as it takes.
+  /// Starts the read, which is retried until it succeeds.
   public void begin() {
     long now = term.getAsLong();
     liveReads.submit(
         () -> {
           jobs.incomplete();
-          // One of an earlier term may have waited for its answer until now.
+          // A read from an earlier term may finish last.
           seenInTerm.accumulateAndGet(now, Math::max);
         });
   }
 
-  /// Whether that was done since this process leads.
+  /// Whether the read has finished in the current term.
   public boolean done() {
     return seenInTerm.get() == term.getAsLong();
   }

@@ -13,7 +13,7 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Reads Jobs one by one, and tells the caches what became of them.
+/// Live reads of Jobs, whose results go into the cache.
 public final class JobReads {
 
   private final KubeApi api;
@@ -27,28 +27,23 @@ public final class JobReads {
     this.caches = caches;
   }
 
-  /// Reads a Job that was seen.
-  ///
-  /// @throws KubernetesClientException without an answer, and as [#gone] does
+  /// Refreshes a cached Job. Throws as [#gone] does.
   public void reread(JobFacts seen) {
     api.get(Ref.job(namespace, seen.name()))
         .ifPresentOrElse(caches.get().jobs()::answered, () -> gone(seen));
   }
 
-  /// Reads all Jobs that have not completed, whatever the watch has shown.
-  ///
-  /// @throws KubernetesClientException without an answer
+  /// Caches all Jobs that have not succeeded.
   public void incomplete() {
     api.forEach(
         Query.in(namespace, Job.class).withLabel(Keys.NAME).withField("status.successful", "0"),
         caches.get().jobs()::answered);
   }
 
-  /// Takes in that the API server does not know a Job any more: one that was at work counts as
-  /// there until the Pods that it left are seen.
+  /// Drops a deleted Job from the cache. An unfinished one stays until the pods it left are cached,
+  /// because they still occupy its stage.
   ///
-  /// @throws KubernetesClientException without an answer, or while such a Pod is not seen: the same
-  ///   again, later
+  /// @throws KubernetesClientException if the caller should retry
   public void gone(JobFacts seen) {
     if (!Doubts.mayVanish(seen)) {
       LeftPods.unseen(left(seen), pod -> caches.get().attempts().view(pod).isPresent())

@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 
-/// Looks for what is not shown any more, until there is an answer. A list that came back empty can
-/// be about thousands of objects: few are asked for at a time.
+/// Retries live reads until they succeed. Concurrency is limited, because one empty list can make
+/// thousands of objects go missing.
 public final class LiveReads {
 
   private static final int MAX_CONCURRENT = 8;
@@ -19,16 +19,13 @@ public final class LiveReads {
   private final Runnable found;
   private int running;
 
-  /// @param found called after each answer
+  /// @param found called after each successful read
   public LiveReads(Scheduler scheduler, Runnable found) {
     this.scheduler = scheduler;
     this.found = found;
   }
 
-  /// Looks soon.
-  ///
-  /// @param read asks, and tells the cache; throws [KubernetesClientException] where there is no
-  ///   answer
+  /// Runs `read` in the background, again each time it throws [KubernetesClientException].
   public void submit(Runnable read) {
     scheduler.spawn(() -> untilAnswered(read));
   }

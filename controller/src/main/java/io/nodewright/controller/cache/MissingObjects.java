@@ -8,7 +8,7 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.function.Supplier;
 
-/// Reads what is not shown any more, one by one, and tells the caches what is there.
+/// Verifies with a live read that an object which left its watch has been deleted.
 public final class MissingObjects implements Doubts {
 
   private final KubeApi api;
@@ -18,7 +18,6 @@ public final class MissingObjects implements Doubts {
   private final Supplier<Caches> caches;
 
   /// @param namespace the operator's
-  /// @param caches those that doubt
   public MissingObjects(
       KubeApi api, String namespace, LiveReads liveReads, Supplier<Caches> caches) {
     this.api = api;

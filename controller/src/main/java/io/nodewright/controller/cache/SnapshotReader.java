@@ -9,29 +9,25 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Makes the snapshot of a pass from the caches. Maps that did not change since the last pass are
-/// the same objects.
+/// Builds snapshots from the caches. Unchanged maps are shared with the previous snapshot.
 public final class SnapshotReader {
 
   private final EngineSettings settings;
   private final Caches caches;
   private final WatchedPods pods;
 
-  /// @param settings that decisions depend on
-  /// @param caches what is seen
-  /// @param pods that are watched
+  /// Reads nothing yet.
   public SnapshotReader(EngineSettings settings, Caches caches, WatchedPods pods) {
     this.pods = pods;
     this.settings = settings;
     this.caches = caches;
   }
 
-  /// What is known now.
+  /// Takes a snapshot.
   ///
-  /// @param busyNodes nodes whose list runs, with its NodeWright; read *before* this is called, so
-  ///   that what a list wrote is seen once its node is not busy any more
-  /// @param refusals creates that were refused
-  /// @param told what the last decision of each NodeWright had told of
+  /// @param busyNodes must be read first, so that an idle node's writes are in the snapshot
+  /// @param refusals rejected creates
+  /// @param told what each NodeWright's last decision had already reported
   public FleetSnapshot read(
       SortedMap<String, String> busyNodes,
       Map<JobKey, Refusal> refusals,

@@ -20,12 +20,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The store of one informer: keeps a view of each object, by object name, and drops the object.
+/// An informer store that keeps a small view of each object instead of the object.
 ///
-/// Reads its own writes: what a request answered is put here at once, and a watch event that is
-/// older than that never takes it back. Two versions of one name are compared by number; the
-/// watch's own bookkeeping (what it saw last) is kept beside the view, so that the informer works
-/// as with any other store.
+/// It provides read-your-writes: responses are stored at once, and a watch event with a lower
+/// resourceVersion never replaces them. What the watch delivered last is tracked separately, so the
+/// informer sees an ordinary store.
 ///
 /// @param <T> the kind
 /// @param <V> the view
@@ -38,8 +37,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     /// A view changed.
     void changed(ViewChange<V> change, Origin origin);
 
-    /// An object is not shown any more that cannot have gone like that. Its view stays until the
-    /// API server was asked, and the cache told.
+    /// An object left the watch but may still exist. Its view stays until a live read settles it.
     default void missing(V view) {}
   }
 
@@ -50,13 +48,12 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   private final TreeMap<String, CacheEntry<V>> entries = new TreeMap<>();
   private final Ends tombstones = new Ends();
 
-  /// The views of `entries`, apart: a sorted map is copied in one go.
+  /// The views in `entries`, kept separately because a sorted map copies in linear time.
   private final SortedMap<String, V> live = new TreeMap<>();
 
   private @Nullable SortedMap<String, V> views;
 
-  /// @param kind how its objects are seen
-  /// @param listener told of changes
+  /// A cache without an index.
   public TrimmedCache(ViewKind<T, V> kind, Listener<V> listener) {
     this(kind, _ -> {}, listener);
   }
@@ -68,7 +65,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     this.listener = listener;
   }
 
-  /// All views by object name. The same map until something changes; never changed itself.
+  /// An immutable map of all views by key. The same instance is returned until something changes.
   public synchronized SortedMap<String, V> views() {
     SortedMap<String, V> current = views;
     if (current == null) {
@@ -84,7 +81,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     return entry == null ? Optional.empty() : Optional.ofNullable(entry.view());
   }
 
-  /// Takes in what a request of this process answered, unless something newer is known.
+  /// Stores an API response, unless something newer is cached.
   public void answered(T object) {
     storeResponse(object);
     notifyListener();
@@ -98,9 +95,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     }
   }
 
-  /// Takes in that the API server does not know the object.
-  ///
-  /// @param uid the UID that was asked for; another object of that name stays
+  /// Records that the object with this UID is deleted. Another object of the same name stays.
   public void answeredGone(String name, String uid) {
     storeNotFound(name, uid);
     notifyListener();
@@ -112,7 +107,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
       return;
     }
     if (before.seen() && !before.missing()) {
-      // Events on the way may still show the object: it stays gone until the watch says so too.
+      // Events in flight may still show the object, so keep the entry until the watch catches up.
       entries.put(name, before.gone());
     } else {
       end(name, before.gone());
@@ -129,8 +124,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     return live;
   }
 
-  /// Takes in that a list as of that version is complete: what was created before and never listed
-  /// nor watched is gone, or looked for where it may not vanish like that.
+  /// Ends a list at this resourceVersion. Older objects known only from responses are now missing.
   public void listed(String version) {
     dropUnlisted(version);
     notifyListener();
@@ -193,13 +187,13 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
         return null;
       }
     } else {
-      // An older object of that name went; the one that we created meanwhile is still to be seen.
+      // The deletion is of an older object; the watch has yet to deliver the one we created since.
       entries.put(key, before.seenAs("", ""));
     }
     return skeleton(key, before);
   }
 
-  /// Whether it counts as gone; if not, it is asked for.
+  /// Drops the entry and returns true, or requests a live read first.
   private boolean notShown(String key, CacheEntry<V> entry) {
     V view = entry.view();
     if (view == null || kind.mayVanish(view)) {

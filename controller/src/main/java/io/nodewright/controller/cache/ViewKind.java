@@ -3,7 +3,7 @@ package io.nodewright.controller.cache;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
-/// How objects of one kind are seen.
+/// How objects of one kind are cached.
 ///
 /// @param <T> the kind
 /// @param <V> the view
@@ -23,19 +23,19 @@ public interface ViewKind<T extends HasMetadata, V> {
   /// How two views of the same object differ.
   Difference difference(V before, V now);
 
-  /// Whether an object that is seen like that counts as gone when it is not shown any more. What
-  /// much rests on is looked for first: a list that came back short is no end.
+  /// Whether the object counts as deleted as soon as it leaves the watch. If not, a live read must
+  /// confirm it, because a list can be incomplete.
   default boolean mayVanish(V view) {
     return true;
   }
 
   /// How two views differ.
   enum Difference {
-    /// In nothing: the older view object is kept, so that what was worked out for it stays good.
+    /// Equal. The old instance is kept, so that plans cached for it stay valid.
     NONE,
-    /// In the version alone, which conditional writes name: kept, and no alarm.
+    /// Only the resourceVersion differs. It is stored for preconditions, but nothing is enqueued.
     VERSION,
-    /// In what decisions are made of.
+    /// Something differs that decisions depend on.
     MEANING
   }
 }

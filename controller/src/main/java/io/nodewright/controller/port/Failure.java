@@ -8,36 +8,34 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Why a request did not do what it was to do.
+/// Why a request failed.
 ///
-/// @param kind what follows from it
-/// @param message the API server's text, or the connection's
-/// @param retryAfter what the API server asked for; zero when it asked for nothing
+/// @param message from the API server or the connection
+/// @param retryAfter the delay that the API server asked for, or zero
 public record Failure(Kind kind, String message, Duration retryAfter) {
 
-  /// What follows from a failure.
+  /// What the caller should do.
   public enum Kind {
-    /// The world is not as it was decided on: read it again, decide again.
+    /// The object changed since the decision: read it and decide again.
     PRECONDITION,
-    /// The API server is busy or broken: the same request again, later.
+    /// The API server is overloaded or failing: repeat the request later.
     BUSY,
-    /// Nobody knows whether it was done: read before deciding again.
+    /// The write may have been stored: read before deciding again.
     UNANSWERED,
-    /// The API server does not allow it: later, for others may have to change something.
+    /// Rejected by authorization, admission or validation: back off.
     REFUSED,
-    /// This process does not lead: nothing was sent.
+    /// This replica is not the leader, so nothing was sent.
     NOT_LEADING
   }
 
-  /// What a closed fence answers.
+  /// The failure for a closed fence.
   public static final Failure NOT_LEADING =
       new Failure(Kind.NOT_LEADING, "not the leader", Duration.ZERO);
 
   private static final int UNPROCESSABLE = 422;
   private static final String BY_WEBHOOK = "admission webhook";
 
-  /// What an answer means for the request that got it. A create looks itself: there, 409 is not
-  /// about what was decided on.
+  /// Classifies an error. Callers of create handle 409 themselves, since there it means "exists".
   public static Failure of(KubernetesClientException e) {
     Status status = e.getStatus();
     String message =
@@ -51,16 +49,15 @@ public record Failure(Kind kind, String message, Duration retryAfter) {
     return switch (code) {
       case 404, 409, 410, 412 -> Kind.PRECONDITION;
       case UNPROCESSABLE -> changedSince(message, status) ? Kind.PRECONDITION : Kind.REFUSED;
-      case -1, 0 -> Kind.UNANSWERED; // what the library has without an answer
+      case -1, 0 -> Kind.UNANSWERED; // fabric8's codes for no response
       case 429, 500, 502, 503, 504 -> Kind.BUSY;
       default -> Kind.REFUSED;
     };
   }
 
-  /// Whether a 422 is about what was seen. A JSON Patch that does not apply, since a test of it
-  /// fails, is answered without a word on any object. A merge patch of an object that has another
-  /// UID by now is answered as a change of that field. All else is a verdict on what the object
-  /// would be: of its schema, its validation, a policy or a webhook.
+  /// Whether a 422 is a failed precondition. A failed JSON Patch test names no object, and a merge
+  /// patch of a replaced object names `metadata.uid`. Anything else is a rejection by validation or
+  /// admission.
   private static boolean changedSince(String message, @Nullable Status status) {
     StatusDetails details = status == null ? null : status.getDetails();
     if (details == null) {

@@ -1,6 +1,6 @@
 package io.nodewright.controller.port;
 
-/// A write that did not begin, since this process does not lead. Nothing was sent.
+/// A write was not sent because this replica is not the leader.
 public final class FenceClosed extends RuntimeException {
 
   private static final long serialVersionUID = 1;

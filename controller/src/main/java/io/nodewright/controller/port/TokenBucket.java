@@ -2,8 +2,7 @@ package io.nodewright.controller.port;
 
 import java.util.function.LongSupplier;
 
-/// A budget of requests per second that saves up to a burst while nothing is sent. Not thread-safe:
-/// its user holds a lock.
+/// A rate limiter that allows bursts. Not thread-safe.
 public final class TokenBucket {
 
   private static final double NANOS = 1e9;

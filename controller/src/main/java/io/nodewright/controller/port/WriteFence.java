@@ -3,9 +3,8 @@ package io.nodewright.controller.port;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// Whether this process may write now. Opened by each renewal of the lease for as long as the
-/// renewal is good, so that it closes by itself when renewals stop, whatever thread hangs where
-/// (08-O7). Measured on the monotonic clock: a changed wall clock opens nothing.
+/// Whether this replica may write now. Each lease renewal opens the fence for a limited time on the
+/// monotonic clock, so it closes even if the renewing thread hangs or the wall clock changes.
 public final class WriteFence {
 
   private final LongSupplier nanoTime;
@@ -55,7 +54,7 @@ public final class WriteFence {
     return opened;
   }
 
-  /// How often it has opened: between two openings somebody else may have led.
+  /// How often the fence has opened. Another replica may have led between two terms.
   public synchronized long term() {
     return term;
   }

@@ -6,15 +6,14 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The warnings recorded lately: one that comes again and again with the same words is recorded
-/// again only after a while (04 §18), so that what is refused for hours fills no log. A series in
-/// the stored event would say how often, and needs the right to change events. Of one thread.
+/// Suppresses repeated warnings. An event series would count them instead, but needs RBAC
+/// permission to patch events. Not thread-safe.
 final class EventDeduplicator {
 
-  /// Events live for an hour: what still stands is always among those that people see.
+  /// Well below the events' one-hour TTL, so that a lasting problem always has an event.
   private static final Duration PAUSE = Duration.ofMinutes(10);
 
-  /// What comes later is no repetition: it happened once more.
+  /// After this much silence, a warning is a new occurrence.
   private static final Duration GAP = Duration.ofMinutes(1);
 
   private static final int MAX_ENTRIES = 4_096;
@@ -39,12 +38,10 @@ final class EventDeduplicator {
 
   private record Times(Instant recorded, Instant seen) {}
 
-  /// Takes an event in.
-  ///
-  /// @return whether it is not recorded, since the same was so lately
+  /// Whether to suppress the event because an equal one was recorded recently.
   boolean repeats(Action.Event event) {
     if (!event.warning()) {
-      return false; // told at transitions
+      return false; // normal events mark transitions
     }
     Identity identity = Identity.of(event);
     Times before = recorded.get(identity);

@@ -25,19 +25,19 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Records events of `events.k8s.io/v1` in namespace `default` (03 §18). Best effort: a queue with
-/// an end and a thread of its own, so that nobody ever waits for an event.
+/// Writes `events.k8s.io/v1` events to the `default` namespace. Best effort: one background task
+/// drains a bounded queue, so callers never wait.
 public final class EventWriter {
 
-  /// Events that may wait. Past it the newest normal ones are dropped, and that is said.
+  /// Beyond this many queued events, the newest normal ones are dropped.
   static final int QUEUE = 4_096;
 
-  /// A node-stage has 2.5 events; beside 300 other requests per second they may be a third.
+  /// A third of the rate of other requests; a stage emits about 2.5 events per node.
   private static final double PER_SECOND = 100;
 
   private static final double BURST = 200;
 
-  /// The API server counts bytes of UTF-8, and refuses the whole event past them (08 §10).
+  /// In bytes of UTF-8. The API server rejects the whole event if a field is longer.
   private static final int LONGEST_NOTE = 1_024;
 
   private static final int LONGEST_WORD = 128;
@@ -72,8 +72,7 @@ public final class EventWriter {
     this.budget = new TokenBucket(scheduler::nanoTime, PER_SECOND, BURST);
   }
 
-  /// Records an event, soon, if all goes well. A warning goes before all that is normal, and takes
-  /// its place when there is none left.
+  /// Queues an event. A warning goes first, and displaces a normal event if the queue is full.
   public void record(Action.Event event) {
     boolean taken = event.warning() ? queue.offerFirst(event) : queue.offerLast(event);
     if (!taken) {

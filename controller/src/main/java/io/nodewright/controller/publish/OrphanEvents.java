@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Tells of cordons that nobody will give back, once each while this process lives (IE9). A matter
-/// of nodes and not of any NodeWright, so no decision has it.
+/// Emits one event for each cordon whose NodeWright no longer exists. No reconcile of that
+/// NodeWright could report it.
 public final class OrphanEvents {
 
   private final Consumer<Action.Event> events;
@@ -30,7 +30,7 @@ public final class OrphanEvents {
     this.clock = clock;
   }
 
-  /// Looks through a fleet, unless it is the one of the last time.
+  /// Checks a snapshot, unless its nodes and NodeWrights are unchanged.
   public void scan(FleetSnapshot seen) {
     if (same(seen)) {
       return;
@@ -57,7 +57,7 @@ public final class OrphanEvents {
     told.retainAll(there);
   }
 
-  /// Equal maps of a large fleet are mostly the same objects, which is quickly seen.
+  /// Cheap even for a large fleet, because unchanged views are the same instances.
   private boolean same(FleetSnapshot seen) {
     return nodes.equals(seen.nodes()) && nodeWrights.keySet().equals(seen.nodeWrights().keySet());
   }

@@ -6,15 +6,13 @@ import io.nodewright.engine.action.Action.Subject;
 import io.nodewright.engine.snapshot.Refusal;
 import java.util.function.Consumer;
 
-/// Tells of creates that the API server refused, once each (03 §11.1, §18). A refusal is met by the
-/// write alone, so it is told here and not by a decision.
+/// Emits an event the first time the API server rejects a create.
 public final class RefusalEvents implements Consumer<Refusal> {
 
   private final EventWriter events;
   private final Caches caches;
 
-  /// @param events where they are written
-  /// @param caches for the UIDs of those whom they are on
+  /// @param caches provide the UIDs of the objects that events refer to
   public RefusalEvents(EventWriter events, Caches caches) {
     this.events = events;
     this.caches = caches;

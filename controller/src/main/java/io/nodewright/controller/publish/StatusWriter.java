@@ -22,23 +22,20 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The one writer of the status of NodeWrights. What is stored already is not written again; what
-/// nobody waits for is written at most once per second, the latest one always, and seldom where a
-/// write takes long: the status of a large fleet is the most expensive object that an API server
-/// has from us.
+/// Writes NodeWright statuses, skipping unchanged ones. Non-urgent updates are coalesced to at most
+/// one per second, and fewer when writes are slow: a large fleet's status is our most expensive
+/// request.
 public final class StatusWriter {
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /// How many times as long as a write took the next one waits: no pass is made meanwhile, and an
-  /// API server that is busy with it has less for the nodes.
+  /// The pause after a write, as a multiple of its duration. Reconciles wait during a write.
   private static final int REST = 9;
 
-  /// However long writes take: people look at it.
+  /// Bounds how stale the status gets.
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
-  /// Before a copy is tried again that was refused, not for what changed meanwhile: somebody has to
-  /// change a policy or the CRD.
+  /// A rejected write will not succeed until someone changes a policy or the CRD.
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(30);
 
   private static final Logger LOG = LoggerFactory.getLogger(StatusWriter.class);
@@ -53,10 +50,10 @@ public final class StatusWriter {
   private final Set<String> late = new HashSet<>();
   private final Set<String> inFlight = new HashSet<>();
 
-  /// Those that a pass was to be made for while their status was on its way.
+  /// NodeWrights whose reconcile was skipped because their status was being written.
   private final Set<String> awaited = new HashSet<>();
 
-  /// @param queue woken when a held write found another world
+  /// @param queue receives a NodeWright when its deferred write ends
   public StatusWriter(KubeApi api, Scheduler scheduler, Caches caches, Alarm queue) {
     this(new ClusterStore(api, caches), queue, scheduler);
   }
@@ -74,13 +71,13 @@ public final class StatusWriter {
   /// @throws KubernetesClientException as the API server answered
   public boolean write(NodeWrightView seen, PublishedStatus status) {
     synchronized (this) {
-      held.remove(seen.name()); // an older one, by the same decisions
+      held.remove(seen.name()); // superseded
     }
     return send(seen, size.bounded(status));
   }
 
-  /// Writes a status soon, unless it is stored already or a later one comes first. Costs nothing
-  /// until then: a busy fleet has many that never are.
+  /// Writes a status later, unless a newer one replaces it first. Until then it is not even
+  /// encoded.
   public synchronized void writeSoon(NodeWrightView seen, PublishedStatus status) {
     boolean waiting = held.put(seen.name(), new Held(seen, status)) != null;
     if (!waiting) {
@@ -88,8 +85,8 @@ public final class StatusWriter {
     }
   }
 
-  /// Whether a held status is being written; its end then wakes that NodeWright. Nothing is decided
-  /// meanwhile: it would be on a version that is about to be replaced.
+  /// Whether a deferred write is in flight. If so, the NodeWright is enqueued when it ends; a
+  /// decision made now would use an outdated resourceVersion.
   public synchronized boolean writing(String nodeWright) {
     boolean writing = inFlight.contains(nodeWright);
     if (writing) {
@@ -98,9 +95,7 @@ public final class StatusWriter {
     return writing;
   }
 
-  /// Forgets NodeWrights that are gone.
-  ///
-  /// @param nodeWrights those that there are
+  /// Forgets all NodeWrights but these.
   public synchronized void only(Set<String> nodeWrights) {
     held.keySet().retainAll(nodeWrights);
     nextAt.keySet().retainAll(nodeWrights);
@@ -144,7 +139,7 @@ public final class StatusWriter {
     }
   }
 
-  /// The NodeWright goes on without: its copy on the resource is late, and that is said once.
+  /// Backs off and warns once. The rollout continues with a stale status.
   private void refused(String nodeWright, String message) {
     boolean changed;
     synchronized (this) {
@@ -159,8 +154,7 @@ public final class StatusWriter {
     }
   }
 
-  /// Nodes go on meanwhile, and who reads the status has to know that it stands still: said once,
-  /// until one is stored.
+  /// Warns that the status is stale, once until a write succeeds.
   private void late(String nodeWright, String message) {
     boolean changed;
     synchronized (this) {
@@ -174,7 +168,7 @@ public final class StatusWriter {
     }
   }
 
-  /// @param changed whether a pass may find something else than before
+  /// @param changed whether the next snapshot may differ
   private void landed(String nodeWright, boolean changed) {
     boolean reconcileWaits;
     synchronized (this) {
@@ -232,7 +226,7 @@ public final class StatusWriter {
 
   /// Where statuses are stored.
   interface Store {
-    /// Stores a status under the UID and version of `seen`, and takes the answer in.
+    /// Writes a status under the UID and resourceVersion of `seen`, and caches the response.
     void put(NodeWrightView seen, PublishedStatus status);
 
     /// Reads the NodeWright into the cache.

@@ -3,17 +3,17 @@ package io.nodewright.controller.reconcile;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// How soon passes may follow each other when alarms are dense: what the passes of a round took is
-/// paid for with four times as long a pause. A single alarm after a pause is never held.
+/// Spaces rounds of reconciles under load: each is followed by a pause four times its duration. A
+/// request after an idle period is not delayed.
 final class ReconcilePace {
 
   /// Rounds take at most a fifth of a core.
   private static final int SHARE = 5;
 
-  /// Alarms that come together are one round.
+  /// Requests within this time share a round.
   static final Duration SHORTEST = Duration.ofMillis(20);
 
-  /// However long passes take, work is not held up longer.
+  /// The longest delay, however slow reconciles are.
   static final Duration LONGEST = Duration.ofSeconds(1);
 
   private final LongSupplier nanoTime;
@@ -34,14 +34,14 @@ final class ReconcilePace {
     return Duration.ofNanos(Math.max(0, roundBegan + pause - nanoTime.getAsLong()));
   }
 
-  /// A round begins: every pass until the next one belongs to it.
+  /// Starts a round, to which all reconciles belong until the next.
   synchronized void roundBegins() {
     anyRound = true;
     roundBegan = nanoTime.getAsLong();
     taken = 0;
   }
 
-  /// A pass took that long.
+  /// Adds a reconcile's duration to the round.
   synchronized void reconcileTook(Duration duration) {
     taken += duration.toNanos();
   }

@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes passes, one at a time over all NodeWrights, so that each sees what the others have begun.
+/// Reconciles NodeWrights one at a time, so that each sees the work that the others have started.
 public final class Reconciler {
 
   private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
@@ -47,10 +47,10 @@ public final class Reconciler {
   private final Scheduler clock;
   private final Map<String, Integer> bugs = new HashMap<>();
 
-  /// What was told of and stands; with this process it is forgotten, and told once more.
+  /// What each NodeWright has already reported. After a restart it is reported again.
   private final Map<String, SortedMap<String, String>> told = new HashMap<>();
 
-  /// @param mayDecide whether this process leads, and has seen everything that there is
+  /// @param mayDecide whether this replica leads and its caches have synced
   public Reconciler(
       Planner planner,
       Caches caches,
@@ -80,10 +80,9 @@ public final class Reconciler {
     this.clock = clock;
   }
 
-  /// One pass for one NodeWright.
+  /// Reconciles one NodeWright.
   ///
-  /// @return in how long the next one is due if nothing happens before; empty when something will
-  ///   wake it
+  /// @return when to requeue it; empty if something else will enqueue it
   public Optional<Duration> reconcile(String nodeWright) {
     oneAtATime.lock();
     try {
@@ -109,8 +108,7 @@ public final class Reconciler {
     }
   }
 
-  /// Nothing is decided on a NodeWright that this process is writing; the end of the write wakes
-  /// it.
+  /// A NodeWright is not reconciled while we write to it. The end of the write enqueues it.
   private boolean beingWritten(String nodeWright) {
     return runner.ownSequenceRunning(nodeWright) || statuses.writing(nodeWright);
   }
@@ -118,7 +116,7 @@ public final class Reconciler {
   private Duration decide(String nodeWright) {
     Instant now = clock.instant();
     try {
-      // In this order: what a list wrote is in the caches before its node is free again.
+      // Busy nodes first: a sequence caches its writes before it releases its node.
       SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
       FleetSnapshot seen = reader.read(busy, refusals.current(caches::mayStillBe), told);
       forgetAllBut(seen.nodeWrights().keySet());
@@ -137,18 +135,17 @@ public final class Reconciler {
     }
   }
 
-  /// Nobody says reliably that a NodeWright is gone: the watch may tell of it while the answer to
-  /// our last write is on its way.
+  /// Prunes by snapshot, because a delete event can race with the response to our last write.
   private void forgetAllBut(Set<String> nodeWrights) {
     told.keySet().retainAll(nodeWrights);
     bugs.keySet().retainAll(nodeWrights);
     statuses.only(nodeWrights);
   }
 
-  /// Our bug: it stays with this NodeWright, is said once, and the pass is made again, ever later.
+  /// Logs an internal error once and backs off. Other NodeWrights are unaffected.
   private Duration afterBug(String nodeWright, RuntimeException bug) {
     int times = bugs.merge(nodeWright, 1, Integer::sum);
-    memory = new PlanMemory(); // nothing that a broken pass may have left is relied on
+    memory = new PlanMemory(); // the failed reconcile may have corrupted it
     (times == 1 ? LOG.atError() : LOG.atDebug())
         .addKeyValue("nodewright", nodeWright)
         .setCause(bug)

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// What becomes of one list (design, rules 2 and 3).
+/// What becomes of one list.
 class ActionSequenceTest {
 
   private final FakePerformer cluster = new FakePerformer();

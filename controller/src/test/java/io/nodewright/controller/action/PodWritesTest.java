@@ -31,7 +31,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// How pods are asked to leave, and what each answer means (04 §6.3, §6.4).
+/// How pods are asked to leave, and what each answer means.
 class PodWritesTest {
 
   private static final String EVICTION = "POST /api/v1/namespaces/work/pods/web/eviction";
@@ -50,7 +50,7 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("04 §6.3 an eviction names the pod's UID and its grace, and then the pod goes")
+  @DisplayName("an eviction names the pod's UID and its grace, and then the pod goes")
   void evicts() {
     server.answers(EVICTION, new StatusBuilder().withStatus("Success").build());
 
@@ -63,8 +63,7 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName(
-      "04 §6.3 a deletion names the UID too, and leaves the pod's own grace when none is set")
+  @DisplayName("a deletion names the UID too, and leaves the pod's own grace when none is set")
   void deletes() {
     server.answers(DELETION, pod());
 
@@ -77,7 +76,7 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("04 §6.4 that it is gone, or another has its name, is success")
+  @DisplayName("that it is gone, or another has its name, is success")
   void gone() {
     assertEquals(Outcome.DONE, writes.evict(eviction(Duration.ZERO))); // nobody told: 404
     assertTrue(onNode().getFirst().terminating());

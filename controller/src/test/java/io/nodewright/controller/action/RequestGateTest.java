@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// In which order requests are sent (design "The shell").
+/// In which order requests are sent.
 @Timeout(20)
 class RequestGateTest {
 

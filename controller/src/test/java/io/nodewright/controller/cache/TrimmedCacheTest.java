@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Whose version wins (design "Read your writes").
+/// Whose version wins.
 class TrimmedCacheTest {
 
   private final List<String> told = new ArrayList<>();

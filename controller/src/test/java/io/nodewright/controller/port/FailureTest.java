@@ -54,7 +54,7 @@ class FailureTest {
             refusal("admission webhook \"w\" denied the request: no", "", ""),
             Kind.REFUSED),
         arguments("RE4 a webhook, or a missing permission", code(403), Kind.REFUSED),
-        arguments("03 §11.1 too large", code(413), Kind.REFUSED),
+        arguments("too large", code(413), Kind.REFUSED),
         arguments("too many requests", code(429), Kind.BUSY),
         arguments("no leader in etcd", code(500), Kind.BUSY),
         arguments("a webhook that times out", code(504), Kind.BUSY));

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/// 08 §5: no write begins after the renew deadline.
+/// No write begins after the renew deadline.
 class WriteFenceTest {
 
   private static final long SECOND = 1_000_000_000;

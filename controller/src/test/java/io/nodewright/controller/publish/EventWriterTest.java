@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// An event as it is stored (03 §18).
+/// An event as it is stored.
 class EventWriterTest {
 
   private static final Instant AT = Instant.parse("2026-03-04T10:15:00.123456789Z");

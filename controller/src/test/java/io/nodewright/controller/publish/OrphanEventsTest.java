@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Cordons of NodeWrights that are gone (04 §4.4).
+/// Cordons of NodeWrights that are gone.
 class OrphanEventsTest {
 
   private static final Instant NOW = Instant.parse("2026-11-30T10:00:00Z");

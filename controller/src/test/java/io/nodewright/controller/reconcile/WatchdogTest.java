@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/// 08 §5: a pass that runs longer than its bound is noticed.
+/// A reconcile that runs longer than its bound is noticed.
 class WatchdogTest {
 
   private final AtomicLong clock = new AtomicLong();

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// How dense passes are (design "The shell").
+/// How dense reconciles are.
 class WorkQueueTest {
 
   private long now;

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/// The webhook configurations as they are installed (01 §1, 08 §6).
+/// The webhook configurations as they are installed.
 public final class WebhookManifests {
 
   private WebhookManifests() {}

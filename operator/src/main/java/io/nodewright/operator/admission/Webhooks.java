@@ -21,7 +21,7 @@ import java.util.function.Function;
 /// leads.
 public final class Webhooks implements AutoCloseable {
 
-  /// Where a webhook is called: `/<verb>-nodewright-nvidia-com-v1alpha1-<kind>` (01 §1).
+  /// Where a webhook is called: `/<verb>-nodewright-nvidia-com-v1alpha1-<kind>`.
   private static final String PATH = "/%s-nodewright-nvidia-com-v1alpha1-%s";
 
   private final ServedCertificate served = new ServedCertificate();

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 public record CertificateIdentity(
     String namespace, String secret, String service, SortedSet<String> names) {
 
-  /// The Service of the original's chart: a rollback's pods are still served by it (08 §6).
+  /// The Service of the original's chart: a rollback's pods are still served by it.
   private static final String OLDER_SERVICE = "skyhook-operator-webhook-service";
 
   /// Copies the names.
@@ -21,7 +21,7 @@ public record CertificateIdentity(
     names = Collections.unmodifiableSortedSet(new TreeSet<>(names));
   }
 
-  /// The identity with the names of 08 §6.
+  /// The identity with the default names.
   ///
   /// @param domain of the cluster's DNS
   /// @param legacy whether the older Service may still be called

@@ -12,7 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/// The Secret that replicas share (08 §6): `ca.crt`, `tls.crt`, `tls.key`.
+/// The Secret that replicas share: `ca.crt`, `tls.crt`, `tls.key`.
 final class CertificateSecret {
 
   private static final String AUTHORITIES = "ca.crt";

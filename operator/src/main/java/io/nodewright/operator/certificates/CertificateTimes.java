@@ -14,7 +14,7 @@ import java.time.Duration;
 public record CertificateTimes(
     Duration life, Duration overlap, Duration settle, Duration lookAgain) {
 
-  /// Those of a cluster (08 §6).
+  /// Those of a cluster.
   public static final CertificateTimes STANDARD =
       new CertificateTimes(
           Duration.ofDays(365),

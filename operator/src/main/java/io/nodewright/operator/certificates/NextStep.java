@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;
 
-/// What the stored certificate needs (08 §6). A pure function of what is stored and the time.
+/// What the stored certificate needs. A pure function of what is stored and the time.
 sealed interface NextStep {
 
   /// Nothing.

@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Competes for the reconcile lease (08 §5), for ever: an election that ends starts again.
+/// Competes for the reconcile lease, for ever: an election that ends starts again.
 public final class Leadership implements Leading {
 
   /// Name of the lease.

@@ -18,7 +18,7 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /// One log event as one line: `ts`, `level`, `logger`, `msg`, then the context keys in the order in
-/// which they were given (08 §11).
+/// which they were given.
 final class JsonLines extends EncoderBase<ILoggingEvent> {
 
   private static final DateTimeFormatter TIME =

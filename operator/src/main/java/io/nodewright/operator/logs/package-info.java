@@ -1,5 +1,5 @@
-/// How the process speaks: one JSON object per line on stderr, with the keys of contract 08 §11.
-/// Set up once, in code, before anything logs; nothing else configures logging.
+/// How the process speaks: one JSON object per line on stderr. Set up once, in code, before
+/// anything logs; nothing else configures logging.
 @NullMarked
 package io.nodewright.operator.logs;
 

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks the API server: whose token it is, and whether that one may `get` the path (08 §9.1).
+/// Asks the API server: whose token it is, and whether that one may `get` the path.
 final class ClusterReviews implements Reviews {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterReviews.class);

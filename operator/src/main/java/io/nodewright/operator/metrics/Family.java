@@ -2,8 +2,7 @@ package io.nodewright.operator.metrics;
 
 import java.util.List;
 
-/// The metrics of NodeWrights, all of them gauges (08 §9). Each may have a twin under the older
-/// name.
+/// The metrics of NodeWrights, all of them gauges. Each may have a twin under the older name.
 enum Family {
   STATUS("status", "1 for the current status of the NodeWright, 0 for the others.", "status"),
   NODE_STATUS("node_status_count", "Nodes by their status for the NodeWright.", "status"),

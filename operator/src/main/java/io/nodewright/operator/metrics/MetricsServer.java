@@ -16,8 +16,8 @@ import java.util.concurrent.Executors;
 import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.SSLContext;
 
-/// Serves the metrics by HTTPS to whom the API server allows it (08 §9.1). The certificate is this
-/// process's own; who reads cannot verify it. Every replica serves, whoever leads.
+/// Serves the metrics by HTTPS to whom the API server allows it. The certificate is this process's
+/// own; who reads cannot verify it. Every replica serves, whoever leads.
 public final class MetricsServer implements AutoCloseable {
 
   private static final String PATH = "/metrics";

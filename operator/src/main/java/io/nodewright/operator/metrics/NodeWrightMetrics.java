@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/// The metrics of all NodeWrights. What a pass derived takes the place of all that was said of that
-/// NodeWright before: no series is left over. Nothing is said of one that is gone, nor while this
-/// process does not lead.
+/// The metrics of all NodeWrights. What a reconcile derived takes the place of all that was said of
+/// that NodeWright before: no series is left over. Nothing is said of one that is gone, nor while
+/// this process does not lead.
 final class NodeWrightMetrics implements MultiCollector {
 
   private final boolean older;
@@ -37,7 +37,7 @@ final class NodeWrightMetrics implements MultiCollector {
     this.exists = exists;
   }
 
-  /// Takes in what a pass decided. Of a pass that found all as it was nothing is kept.
+  /// Takes in what a reconcile decided. Of a reconcile that found all as it was nothing is kept.
   void decided(FleetSnapshot seen, Decision decision) {
     NodeWrightView subject = seen.nodeWrights().get(decision.nodeWright());
     if (subject == null) {
@@ -50,7 +50,7 @@ final class NodeWrightMetrics implements MultiCollector {
     }
   }
 
-  /// Says nothing of any until the next pass of each.
+  /// Says nothing of any until the next reconcile of each.
   void forget() {
     byName.clear();
   }
@@ -61,7 +61,7 @@ final class NodeWrightMetrics implements MultiCollector {
       forget();
       return new MetricSnapshots();
     }
-    // Asked for here, for a pass may speak of a NodeWright after all was told of its end.
+    // Asked for here, for a reconcile may speak of a NodeWright after all was told of its end.
     byName.keySet().removeIf(exists.negate());
     Map<Family, List<Sample>> byFamily = new EnumMap<>(Family.class);
     for (Numbers each : byName.values()) {

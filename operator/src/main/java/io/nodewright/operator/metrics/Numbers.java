@@ -20,10 +20,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// All numbers of one NodeWright after one pass, counted from what the pass derived.
+/// All numbers of one NodeWright after one pass, counted from what the reconcile derived.
 final class Numbers {
 
-  /// In place of a policy's name for `interruptionBudget` (05 §4).
+  /// In place of a policy's name for `interruptionBudget`.
   private static final String NO_POLICY = "legacy";
 
   private final NodeWrightView subject;
@@ -34,7 +34,7 @@ final class Numbers {
   /// Keeps what is to be counted.
   ///
   /// @param policy that the NodeWright names; null when there is none of that name
-  /// @param status as the pass derived it, also when it is not stored so
+  /// @param status as the reconcile derived it, also when it is not stored so
   Numbers(NodeWrightView subject, @Nullable PolicyView policy, PublishedStatus status) {
     this.subject = subject;
     this.policy = policy;
@@ -74,7 +74,7 @@ final class Numbers {
   }
 
   /// Packages that some node records, and those that the spec wants on nodes. One that is to be
-  /// uninstalled is gone with its last record (02 §5).
+  /// uninstalled is gone with its last record.
   private Map<PackageRef, OnNodes> packages() {
     Map<PackageRef, OnNodes> found = new HashMap<>(); // by hash: a look-up for each record
     for (NodeState.Known node : status.nodeState().values()) {
@@ -140,7 +140,7 @@ final class Numbers {
   /// The word for how a compartment's batches grow; `unknown` also while its policy is missing.
   private String strategy(String compartment) {
     if (subject.spec().deploymentPolicy().isEmpty()) {
-      return "fixed"; // 05 §4
+      return "fixed";
     }
     PolicyView known = policy;
     if (known == null) {

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
-/// All that this process can be asked for: what passes said of NodeWrights, and how the process
+/// All that this process can be asked for: what reconciles said of NodeWrights, and how the process
 /// itself is.
 public final class OperatorMetrics {
 
@@ -83,7 +83,7 @@ public final class OperatorMetrics {
     JvmMetrics.builder().register(registry);
   }
 
-  /// A pass has decided.
+  /// A reconcile has decided.
   public void decided(FleetSnapshot seen, Decision decision) {
     nodeWrights.decided(seen, decision);
   }
@@ -93,7 +93,7 @@ public final class OperatorMetrics {
     nodeWrights.forget();
   }
 
-  /// A pass took that long.
+  /// Adds a reconcile's duration to the round.
   public void passTook(Duration duration) {
     passes.observe(duration.toNanos() / NANOS);
   }

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Remembers what was said of a token for a while, so that scrapes do not cost the API server two
-/// requests each (08 §9.1). Tokens themselves are not kept.
+/// requests each. Tokens themselves are not kept.
 final class RememberedReviews implements Reviews {
 
   /// How long it holds that a token may read.

@@ -2,11 +2,11 @@ package io.nodewright.operator.permissions;
 
 import java.util.List;
 
-/// One row of the table of contract 08 §7: verbs on one resource.
+/// One RBAC rule: verbs on one resource.
 ///
 /// @param group the API group; empty for the core group
 /// @param resource in the plural, with its subresource after a slash if it is about one
-/// @param verbs in the order of the contract
+/// @param verbs in the order in which they are reported
 /// @param namespace where it holds; empty for the whole cluster
 /// @param names of the only objects that it is about; empty for all
 /// @param role of the chart that grants it, without the chart's full name

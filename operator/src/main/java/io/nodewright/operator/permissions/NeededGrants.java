@@ -7,8 +7,8 @@ import io.nodewright.operator.settings.OperatorSettings;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Of the tables of contract 08 §7 what the operator does, as far as the settings ask for it. The
-/// chart grants exactly these.
+/// The RBAC permissions that the operator needs with the given settings. The chart grants exactly
+/// these.
 public final class NeededGrants {
 
   private static final String CORE = "";

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks at start for each right of the contract's table, and says which are missing. The process
-/// goes on either way: what it may do it does.
+/// Asks at start for each RBAC permission it needs, and says which are missing. The process goes on
+/// either way: what it may do it does.
 public final class PermissionCheck {
 
   private static final Duration PAUSE = Duration.ofSeconds(2);

@@ -14,7 +14,7 @@ public final class InvalidSettings extends Exception {
     this.problems = List.copyOf(problems);
   }
 
-  /// Each bad variable as `NAME: "value" is …; use …`, in the order of contract 08 §4.
+  /// Each bad variable as `NAME: "value" is …; use …`.
   public List<String> problems() {
     return problems;
   }

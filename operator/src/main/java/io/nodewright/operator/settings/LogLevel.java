@@ -1,6 +1,6 @@
 package io.nodewright.operator.settings;
 
-/// How much is logged (08 §11).
+/// How much is logged.
 public enum LogLevel {
   DEBUG,
   INFO,

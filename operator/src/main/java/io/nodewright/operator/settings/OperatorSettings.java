@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// All that the environment says (08 §4), read once at start.
+/// All that the environment says, read once at start.
 ///
 /// @param namespace where Jobs, ConfigMaps and leases live
 /// @param leaderElection whether a lease is held while working
@@ -120,7 +120,7 @@ public record OperatorSettings(
         packagePullPolicy);
   }
 
-  // In the order of contract 08 §4, which is the order of the problems.
+  // Problems are reported in this order.
   private static OperatorSettings read(Variables from, List<String> warnings) {
     return new OperatorSettings(
         from.read("NAMESPACE", "nodewright", Rules::dnsLabel),

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The parse rules of contract 08 §4, one method each.
+/// Parsers for settings, one method each.
 final class Rules {
 
   private static final Pattern DNS_LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
@@ -50,7 +50,7 @@ final class Rules {
     };
   }
 
-  /// A duration of at least `least`, both written as in the contract.
+  /// A duration of at least `least`, both written in Go's syntax.
   static Duration duration(String text, String least, String example) throws BadValue {
     boolean signed = text.startsWith("-") || text.startsWith("+");
     Optional<Duration> read = signed ? Optional.empty() : Durations.parse(text);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Watches of pods, against an API server that speaks HTTP (04 §5, §6).
+/// Watches of pods, against an API server that speaks HTTP.
 class PodWatchTest {
 
   private static final String PODS = "GET /api/v1/pods";
@@ -57,7 +57,7 @@ class PodWatchTest {
   }
 
   @Test
-  @DisplayName("04 §6 a node's pods are those of every namespace, page by page")
+  @DisplayName("a node's pods are those of every namespace, page by page")
   void ofANode() throws InterruptedException {
     list();
     watches.ofNode("n1", this::news).close();
@@ -68,7 +68,7 @@ class PodWatchTest {
   }
 
   @Test
-  @DisplayName("04 §5 protected pods are those that the selector matches, on any node")
+  @DisplayName("protected pods are those that the selector matches, on any node")
   void ofASelector() throws InterruptedException {
     list();
     TreeMap<String, String> labels = new TreeMap<>();
@@ -80,7 +80,7 @@ class PodWatchTest {
   }
 
   @Test
-  @DisplayName("04 §6 news is what decisions are made of: another address of a pod is none")
+  @DisplayName("news is what decisions are made of: another address of a pod is none")
   void changes() throws InterruptedException {
     list(pod("web", "1"));
     PodWatch watch = watches.ofNode("n1", this::news);
@@ -99,7 +99,7 @@ class PodWatchTest {
   }
 
   @Test
-  @DisplayName("04 §6 a pod that is on no node is not looked at")
+  @DisplayName("a pod that is on no node is not looked at")
   void onNoNode() throws InterruptedException {
     Pod pending = pod("pending", "1");
     pending.getSpec().setNodeName(null);

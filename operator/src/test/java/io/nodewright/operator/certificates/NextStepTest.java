@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// When a certificate is replaced, and when an old authority is forgotten (08 §6).
+/// When a certificate is replaced, and when an old authority is forgotten.
 class NextStepTest {
 
   private static final Instant NOW = Instant.parse("2026-11-30T10:00:00Z");

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/// The two probes (08 §5).
+/// The two probes.
 class ProbesTest {
 
   @Test

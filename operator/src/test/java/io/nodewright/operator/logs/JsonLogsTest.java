@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The rows of contract 08 §11.
+/// The format of log lines.
 class JsonLogsTest {
 
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();

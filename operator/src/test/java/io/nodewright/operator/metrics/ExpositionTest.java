@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The metrics of NodeWrights: the tables of contract 08 §9.
+/// The metrics of NodeWrights.
 class ExpositionTest {
 
   private static final Path GOLDEN =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The endpoint (contract 08 §9.1), by a real client.
+/// The endpoint, by a real client.
 class MetricsServerTest {
 
   private final ReviewsStandIn apiServer = new ReviewsStandIn();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// For how long an answer holds (contract 08 §9.1, "Caching").
+/// For how long an answer holds.
 class RememberedReviewsTest {
 
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);

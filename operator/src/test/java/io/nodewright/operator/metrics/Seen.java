@@ -33,7 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// One NodeWright, and what a pass derived of it: `tuning`, without packages, nodes and policy
+/// One NodeWright, and what a reconcile derived of it: `tuning`, without packages, nodes and policy
 /// until it is given some.
 final class Seen {
 
@@ -163,7 +163,7 @@ final class Seen {
     return new BatchState(3, 2, 0, 0, 1, true, true, new TreeSet<>());
   }
 
-  /// The fleet as the pass saw it.
+  /// The fleet as the reconcile saw it.
   FleetSnapshot fleet() {
     SortedMap<String, NodeWrightView> views = new TreeMap<>();
     views.put(name, view());
@@ -220,7 +220,7 @@ final class Seen {
         PublishedStatus.NONE);
   }
 
-  /// What the pass decided.
+  /// What the reconcile decided.
   Decision decision() {
     PublishedStatus none = PublishedStatus.NONE;
     return new Decision(

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// How long series live (contract 08 §9, "Life of a series").
+/// How long series live.
 class SeriesLifeTest {
 
   private static final String VERSIONS = "nodewright_package_stage_count";

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The table of contract 08 §4.
+/// Parsing and defaults of settings.
 class OperatorSettingsTest {
 
   private static final String AGENT = "example.com/agent:7.0.0";

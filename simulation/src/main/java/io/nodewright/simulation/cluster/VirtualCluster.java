@@ -19,17 +19,18 @@ import io.nodewright.simulation.server.Admission;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Deletion;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A cluster in virtual time: API server, controllers, machines. It moves when the agenda does.
+/// A cluster in virtual time: API server, controllers, machines. It moves when the event queue
+/// does.
 public final class VirtualCluster {
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final FaultPlan faults;
   private final FaultCounts counts;
   private final ApiServer server;
@@ -42,19 +43,20 @@ public final class VirtualCluster {
   /// One without machines, its controllers running.
   ///
   /// @param counts which faults fired is counted there
-  public VirtualCluster(Agenda agenda, FaultPlan faults, FaultCounts counts, Admission admission) {
-    this.agenda = agenda;
+  public VirtualCluster(
+      EventQueue queue, FaultPlan faults, FaultCounts counts, Admission admission) {
+    this.queue = queue;
     this.faults = faults;
     this.counts = counts;
-    this.server = new ApiServer(agenda, admission);
-    this.leases = new NodeLeases(agenda);
-    this.jobController = new JobController(agenda, server, faults, counts);
-    this.podCollection = new PodCollection(agenda, server);
-    this.podBudgets = new PodBudgets(agenda, server);
-    GarbageCollector.start(agenda, server);
-    TimeToLive.start(agenda, server);
-    NodeLifecycle.start(agenda, server, leases);
-    TaintEviction.start(agenda, server);
+    this.server = new ApiServer(queue, admission);
+    this.leases = new NodeLeases(queue);
+    this.jobController = new JobController(queue, server, faults, counts);
+    this.podCollection = new PodCollection(queue, server);
+    this.podBudgets = new PodBudgets(queue, server);
+    GarbageCollector.start(queue, server);
+    TimeToLive.start(queue, server);
+    NodeLifecycle.start(queue, server, leases);
+    TaintEviction.start(queue, server);
   }
 
   /// Its API server.
@@ -105,7 +107,7 @@ public final class VirtualCluster {
   ///
   /// @param template name, labels, annotations and taints that its kubelet registers it with
   public Machine addMachine(Node template) {
-    Machine machine = new Machine(template, server, agenda, faults, counts, leases);
+    Machine machine = new Machine(template, server, queue, faults, counts, leases);
     machines.put(machine.name(), machine);
     machine.powerOn();
     return machine;

@@ -10,7 +10,7 @@ import io.nodewright.simulation.server.Deletion;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
 import io.nodewright.simulation.server.Part;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,20 +31,20 @@ public final class GarbageCollector {
   private static final List<Kind<?>> OWNABLE = List.of(Kind.JOB, Kind.POD, Kind.CONFIG_MAP);
   private static final List<Kind<?>> OWNERS = List.of(Kind.NODEWRIGHT, Kind.JOB);
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final ApiServer server;
   private final ApiClient client;
   private final Map<String, SortedMap<String, Item>> dependents = new HashMap<>();
 
-  private GarbageCollector(Agenda agenda, ApiServer server) {
-    this.agenda = agenda;
+  private GarbageCollector(EventQueue queue, ApiServer server) {
+    this.queue = queue;
     this.server = server;
     this.client = server.as("generic-garbage-collector");
   }
 
   /// Starts one.
-  public static void start(Agenda agenda, ApiServer server) {
-    GarbageCollector it = new GarbageCollector(agenda, server);
+  public static void start(EventQueue queue, ApiServer server) {
+    GarbageCollector it = new GarbageCollector(queue, server);
     OWNABLE.forEach(it::watchOwned);
     OWNERS.forEach(it::watchOwner);
   }
@@ -92,7 +92,7 @@ public final class GarbageCollector {
     ownerOf(reference)
         .filter(owner -> Metadata.finalizers(owner).contains(FOREGROUND))
         .ifPresent(
-            owner -> agenda.after(SOON, "garbage collection", () -> freeWhenAlone(reference)));
+            owner -> queue.after(SOON, "garbage collection", () -> freeWhenAlone(reference)));
   }
 
   private void ownerChanged(Change<? extends HasMetadata> change) {
@@ -106,19 +106,19 @@ public final class GarbageCollector {
       dependentsOf(uid).forEach(this::collectSoon);
     }
     if (begins && finalizers.contains(ORPHAN)) {
-      agenda.after(SOON, "orphan", () -> orphan(change.kind(), change.name(), uid));
+      queue.after(SOON, "orphan", () -> orphan(change.kind(), change.name(), uid));
     }
     if (begins && finalizers.contains(FOREGROUND)) {
       OwnerReference reference = new OwnerReference();
       reference.setKind(change.kind().name());
       reference.setName(change.name());
       reference.setUid(uid);
-      agenda.after(SOON, "garbage collection", () -> freeWhenAlone(reference));
+      queue.after(SOON, "garbage collection", () -> freeWhenAlone(reference));
     }
   }
 
   private void collectSoon(Item item) {
-    agenda.after(SOON, "garbage collection", () -> collect(item));
+    queue.after(SOON, "garbage collection", () -> collect(item));
   }
 
   /// Deletes an object that no owner holds any more.

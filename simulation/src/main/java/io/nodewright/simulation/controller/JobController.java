@@ -11,7 +11,7 @@ import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,19 +35,19 @@ public final class JobController {
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final ApiServer server;
   private final ApiClient client;
   private final FaultPlan faults;
   private final FaultCounts counts;
-  private final Map<String, Agenda.Entry> queue = new HashMap<>();
+  private final Map<String, EventQueue.Entry> pendingSyncs = new HashMap<>();
   private final Map<String, Integer> retries = new HashMap<>();
   private final Map<String, FailureBackOff> backOffs = new HashMap<>();
   private final Map<String, SortedMap<String, Pod>> podsByJobUid = new HashMap<>();
 
   /// Starts it.
-  public JobController(Agenda agenda, ApiServer server, FaultPlan faults, FaultCounts counts) {
-    this.agenda = agenda;
+  public JobController(EventQueue queue, ApiServer server, FaultPlan faults, FaultCounts counts) {
+    this.queue = queue;
     this.server = server;
     this.client = server.as(NAME);
     this.faults = faults;
@@ -116,7 +116,7 @@ public final class JobController {
   /// A Pod whose Job is over or gone is not tracked any more.
   private void releaseLater(Pod pod) {
     if (Metadata.finalizers(pod).contains(TRACKING)) {
-      agenda.after(AT_ONCE, "release a pod", () -> release(pod));
+      queue.after(AT_ONCE, "release a pod", () -> release(pod));
     }
   }
 
@@ -137,24 +137,24 @@ public final class JobController {
 
   /// Puts a look down, unless an earlier one is.
   void look(String job, Duration wait) {
-    Instant due = agenda.now().plus(wait);
-    Agenda.Entry known = queue.get(job);
+    Instant due = queue.now().plus(wait);
+    EventQueue.Entry known = pendingSyncs.get(job);
     if (known != null && known.waits()) {
       if (!known.when().isAfter(due)) {
         return;
       }
       known.cancel();
     }
-    queue.put(job, agenda.at(due, "job sync", () -> sync(job)));
+    pendingSyncs.put(job, queue.at(due, "job sync", () -> sync(job)));
   }
 
   private void sync(String name) {
-    queue.remove(name);
+    pendingSyncs.remove(name);
     Optional<Job> job = server.get(Kind.JOB, name);
     if (job.isEmpty() || JobConditions.finished(job.get())) {
       return;
     }
-    boolean done = new JobSync(this, writes(), job.get(), agenda.now()).run();
+    boolean done = new JobSync(this, writes(), job.get(), queue.now()).run();
     if (done) {
       retries.remove(name);
     } else {

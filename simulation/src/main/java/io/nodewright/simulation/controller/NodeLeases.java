@@ -1,6 +1,6 @@
 package io.nodewright.simulation.controller;
 
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,13 +16,13 @@ public final class NodeLeases {
   /// How long a node may say nothing before it counts as lost.
   static final Duration GRACE = Duration.ofSeconds(50);
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final Map<String, Instant> silentSince = new HashMap<>();
   private final List<Consumer<String>> listeners = new ArrayList<>();
 
   /// Leases of which none is renewed yet.
-  public NodeLeases(Agenda agenda) {
-    this.agenda = agenda;
+  public NodeLeases(EventQueue queue) {
+    this.queue = queue;
   }
 
   /// The kubelet of that node renews from now on.
@@ -33,14 +33,14 @@ public final class NodeLeases {
 
   /// The kubelet of that node has stopped to renew.
   public void stopped(String node) {
-    silentSince.putIfAbsent(node, agenda.now());
-    agenda.after(GRACE, "node lease", () -> tell(node));
+    silentSince.putIfAbsent(node, queue.now());
+    queue.after(GRACE, "node lease", () -> tell(node));
   }
 
   /// Whether the node has said nothing for longer than it may.
   boolean lost(String node) {
     Instant since = silentSince.get(node);
-    return since != null && !since.plus(GRACE).isAfter(agenda.now());
+    return since != null && !since.plus(GRACE).isAfter(queue.now());
   }
 
   void listen(Consumer<String> listener) {

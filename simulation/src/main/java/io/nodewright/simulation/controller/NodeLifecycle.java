@@ -13,7 +13,7 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Part;
 import io.nodewright.simulation.server.Specs;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,21 +25,21 @@ public final class NodeLifecycle {
   private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
   private static final Duration SOON = Duration.ofMillis(100);
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final ApiServer server;
   private final ApiClient client;
   private final NodeLeases leases;
 
-  private NodeLifecycle(Agenda agenda, ApiServer server, NodeLeases leases) {
-    this.agenda = agenda;
+  private NodeLifecycle(EventQueue queue, ApiServer server, NodeLeases leases) {
+    this.queue = queue;
     this.server = server;
     this.client = server.as("node-lifecycle-controller");
     this.leases = leases;
   }
 
   /// Starts one.
-  public static void start(Agenda agenda, ApiServer server, NodeLeases leases) {
-    NodeLifecycle it = new NodeLifecycle(agenda, server, leases);
+  public static void start(EventQueue queue, ApiServer server, NodeLeases leases) {
+    NodeLifecycle it = new NodeLifecycle(queue, server, leases);
     leases.listen(it::lookSoon);
     server.subscribe(Kind.NODE, it::changed);
   }
@@ -52,7 +52,7 @@ public final class NodeLifecycle {
   }
 
   private void lookSoon(String node) {
-    agenda.after(SOON, "node lifecycle", () -> look(node));
+    queue.after(SOON, "node lifecycle", () -> look(node));
   }
 
   private void look(String name) {
@@ -89,7 +89,7 @@ public final class NodeLifecycle {
         unknown.setReason("NodeStatusUnknown");
         unknown.setMessage("Kubelet stopped posting node status.");
         unknown.setLastHeartbeatTime(each.getLastHeartbeatTime());
-        unknown.setLastTransitionTime(Times.text(agenda.now()));
+        unknown.setLastTransitionTime(Times.text(queue.now()));
         conditions.add(unknown);
       } else {
         conditions.add(each);
@@ -117,7 +117,7 @@ public final class NodeLifecycle {
     Taint taint = new Taint();
     taint.setKey(UNREACHABLE);
     taint.setEffect(effect);
-    taint.setTimeAdded(Times.text(agenda.now()));
+    taint.setTimeAdded(Times.text(queue.now()));
     return taint;
   }
 

@@ -10,7 +10,7 @@ import io.nodewright.simulation.server.Deletion;
 import io.nodewright.simulation.server.Evictor;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -27,13 +27,13 @@ public final class PodBudgets implements Evictor {
 
   private static final Duration LAG = Duration.ofMillis(300);
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final ApiServer server;
   private final SortedMap<String, Budget> budgets = new TreeMap<>();
 
   /// Starts the controller, without a budget.
-  public PodBudgets(Agenda agenda, ApiServer server) {
-    this.agenda = agenda;
+  public PodBudgets(EventQueue queue, ApiServer server) {
+    this.queue = queue;
     this.server = server;
     server.subscribe(Kind.POD, this::podChanged);
   }
@@ -111,7 +111,7 @@ public final class PodBudgets implements Evictor {
     Budget budget = budgets.get(app(change.object()));
     if (budget != null && !budget.counting) {
       budget.counting = true;
-      agenda.after(LAG, "disruption controller", () -> count(app(change.object()), budget));
+      queue.after(LAG, "disruption controller", () -> count(app(change.object()), budget));
     }
   }
 

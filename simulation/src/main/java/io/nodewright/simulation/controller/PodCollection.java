@@ -7,7 +7,7 @@ import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Deletion;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -21,13 +21,13 @@ public final class PodCollection {
 
   private static final Duration QUARANTINE = Duration.ofSeconds(40);
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final ApiServer server;
   private final ApiClient client;
 
   /// Starts it.
-  public PodCollection(Agenda agenda, ApiServer server) {
-    this.agenda = agenda;
+  public PodCollection(EventQueue queue, ApiServer server) {
+    this.queue = queue;
     this.server = server;
     this.client = server.as("pod-garbage-collector");
     server.subscribe(Kind.NODE, this::nodeChanged);
@@ -67,9 +67,9 @@ public final class PodCollection {
   }
 
   private void checkLater(String node) {
-    long past = agenda.now().toEpochMilli() % PERIOD.toMillis();
+    long past = queue.now().toEpochMilli() % PERIOD.toMillis();
     Duration untilSeen = PERIOD.minusMillis(past);
-    agenda.after(untilSeen.plus(QUARANTINE), "pod collection", () -> collect(node));
+    queue.after(untilSeen.plus(QUARANTINE), "pod collection", () -> collect(node));
   }
 
   private void collect(String node) {
@@ -79,7 +79,7 @@ public final class PodCollection {
     for (Pod pod : server.list(Kind.POD)) {
       if (node.equals(pod.getSpec().getNodeName())) {
         Disruptions.disrupt(
-            client, pod, "DeletionByPodGC", "PodGC: node no longer exists", true, 0, agenda.now());
+            client, pod, "DeletionByPodGC", "PodGC: node no longer exists", true, 0, queue.now());
       }
     }
   }

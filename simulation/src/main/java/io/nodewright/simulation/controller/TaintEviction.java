@@ -7,7 +7,7 @@ import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,20 +19,20 @@ public final class TaintEviction {
 
   private static final Duration AT_ONCE = Duration.ofMillis(50);
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final ApiServer server;
   private final ApiClient client;
-  private final Map<String, Agenda.Entry> due = new HashMap<>();
+  private final Map<String, EventQueue.Entry> due = new HashMap<>();
 
-  private TaintEviction(Agenda agenda, ApiServer server) {
-    this.agenda = agenda;
+  private TaintEviction(EventQueue queue, ApiServer server) {
+    this.queue = queue;
     this.server = server;
     this.client = server.as("taint-eviction-controller");
   }
 
   /// Starts one.
-  public static void start(Agenda agenda, ApiServer server) {
-    TaintEviction it = new TaintEviction(agenda, server);
+  public static void start(EventQueue queue, ApiServer server) {
+    TaintEviction it = new TaintEviction(queue, server);
     server.subscribe(Kind.NODE, it::nodeChanged);
     server.subscribe(Kind.POD, it::podChanged);
   }
@@ -72,15 +72,15 @@ public final class TaintEviction {
       cancel(uid);
       return;
     }
-    Agenda.Entry known = due.get(uid);
+    EventQueue.Entry known = due.get(uid);
     // The clock of a Pod goes on from the first taint.
     if (known == null || !known.waits()) {
-      due.put(uid, agenda.after(stay.get().plus(AT_ONCE), "taint eviction", () -> evict(pod)));
+      due.put(uid, queue.after(stay.get().plus(AT_ONCE), "taint eviction", () -> evict(pod)));
     }
   }
 
   private void cancel(String uid) {
-    Agenda.Entry known = due.remove(uid);
+    EventQueue.Entry known = due.remove(uid);
     if (known != null) {
       known.cancel();
     }
@@ -101,6 +101,6 @@ public final class TaintEviction {
                     "Taint manager: deleting due to NoExecute taint",
                     false,
                     -1,
-                    agenda.now()));
+                    queue.now()));
   }
 }

@@ -7,7 +7,7 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Deletion;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -19,26 +19,26 @@ public final class TimeToLive {
 
   private static final Duration SOON = Duration.ofMillis(50);
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final ApiServer server;
   private final ApiClient client;
-  private final Map<String, Agenda.Entry> due = new HashMap<>();
+  private final Map<String, EventQueue.Entry> due = new HashMap<>();
 
-  private TimeToLive(Agenda agenda, ApiServer server) {
-    this.agenda = agenda;
+  private TimeToLive(EventQueue queue, ApiServer server) {
+    this.queue = queue;
     this.server = server;
     this.client = server.as("ttl-after-finished-controller");
   }
 
   /// Starts one.
-  public static void start(Agenda agenda, ApiServer server) {
-    TimeToLive it = new TimeToLive(agenda, server);
+  public static void start(EventQueue queue, ApiServer server) {
+    TimeToLive it = new TimeToLive(queue, server);
     server.subscribe(Kind.JOB, it::changed);
   }
 
   private void changed(Change<Job> change) {
     String uid = change.object().getMetadata().getUid();
-    Agenda.Entry known = due.remove(uid);
+    EventQueue.Entry known = due.remove(uid);
     if (known != null) {
       known.cancel();
     }
@@ -48,10 +48,10 @@ public final class TimeToLive {
     end(change.object())
         .ifPresent(
             end -> {
-              Instant soonest = agenda.now().plus(SOON);
+              Instant soonest = queue.now().plus(SOON);
               due.put(
                   uid,
-                  agenda.at(
+                  queue.at(
                       end.isBefore(soonest) ? soonest : end,
                       "time to live",
                       () -> delete(change.name(), uid)));

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.Absent;
-import io.nodewright.simulation.chance.Dice;
+import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiFailure;
 import io.nodewright.simulation.server.ApiServer;
@@ -13,7 +13,7 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Deletion;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,22 +28,22 @@ import java.util.function.BiPredicate;
 /// between.
 public final class Workloads {
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final ApiServer server;
   private final ApiClient client;
-  private final Dice dice;
+  private final SeededRandom random;
   private final List<Workload> all;
   private final Set<String> waking = new HashSet<>();
   private final Map<String, Integer> binding = new HashMap<>();
   private boolean calm;
   private int made;
 
-  /// @param dice for delays and choices of nodes
-  public Workloads(Agenda agenda, ApiServer server, Dice dice, List<Workload> all) {
-    this.agenda = agenda;
+  /// @param random for delays and choices of nodes
+  public Workloads(EventQueue queue, ApiServer server, SeededRandom random, List<Workload> all) {
+    this.queue = queue;
     this.server = server;
     this.client = server.as("workload-controller");
-    this.dice = dice;
+    this.random = random;
     this.all = List.copyOf(all);
   }
 
@@ -58,8 +58,7 @@ public final class Workloads {
   }
 
   /// What could hold a drain for ever ends: Pods that NodeWrights spare, those of nobody, those
-  /// whose budget made a drain time out, and replicas that a drain left when its time was over (04
-  /// §8: nobody asks them any more).
+  /// whose budget made a drain time out, and replicas that a drain left when its time was over.
   public void calm() {
     calm = true;
     removeWhere(
@@ -120,8 +119,9 @@ public final class Workloads {
   private void wake(Workload workload) {
     if (waking.add(workload.app())) {
       Duration wait =
-          dice.between(Duration.ofMillis(50), Duration.ofSeconds(2), "wakes", workload.app(), made);
-      agenda.after(wait, "workload controller", () -> look(workload));
+          random.between(
+              Duration.ofMillis(50), Duration.ofSeconds(2), "wakes", workload.app(), made);
+      queue.after(wait, "workload controller", () -> look(workload));
     }
   }
 
@@ -174,17 +174,18 @@ public final class Workloads {
       return; // a node that takes Pods again wakes
     }
     for (int i = there; i < workload.replicas(); i++) {
-      bind(workload, dice.pick(free, "node", workload.app(), made, i), backOff);
+      bind(workload, random.pick(free, "node", workload.app(), made, i), backOff);
     }
   }
 
   private void bind(Workload workload, String node, Duration backOff) {
     int number = made++;
     Duration lag =
-        dice.between(Duration.ofMillis(5), Duration.ofMillis(400), "binds", workload.app(), number);
+        random.between(
+            Duration.ofMillis(5), Duration.ofMillis(400), "binds", workload.app(), number);
     waking.add(workload.app());
     binding.merge(workload.app(), 1, Integer::sum);
-    agenda.after(
+    queue.after(
         lag.plus(backOff),
         "scheduler binds",
         () -> {

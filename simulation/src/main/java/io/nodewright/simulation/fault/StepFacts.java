@@ -27,7 +27,7 @@ public record StepFacts(
     return pod.node();
   }
 
-  /// The init containers of our Pods (03 §8, §9).
+  /// The init containers of our Pods.
   public enum Step {
     /// Copies the package to the host.
     COPY,

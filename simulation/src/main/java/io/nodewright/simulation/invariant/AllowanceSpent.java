@@ -31,7 +31,7 @@ final class AllowanceSpent implements Invariant {
             .containsKey(Keys.RESTART_LIMIT_EXCEEDED)) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     String allowance = Absent.text(now.get(Keys.RESTART_ALLOWANCE));
     if (allowance.isEmpty() || Integer.parseInt(count) < Integer.parseInt(allowance)) {
       findings.violated(

@@ -23,13 +23,13 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// V-budget: no node is admitted past its compartment's batch size at that moment (05 §4, §6).
-/// Judged when a status is stored that has new members: nobody runs any more where not all may, and
-/// they fit the size, which is smaller after a failed batch as long as so few nodes are through
-/// that it has to be.
+/// V-budget: no node is admitted past its compartment's batch size at that moment. Checked when a
+/// status is stored that has new members: nobody runs any more where not all may, and they fit the
+/// size, which is smaller after a failed batch as long as so few nodes are through that it has to
+/// be.
 final class Budget implements Invariant {
 
-  /// How long after a look at a taken name the next one comes, at most (03 §11.1).
+  /// How long after a look at a taken name the next one comes, at most.
   private static final Duration NAMES_LOOKED_AT = Duration.ofSeconds(30);
 
   private final Duration clockOff;
@@ -56,31 +56,31 @@ final class Budget implements Invariant {
     Map<String, String> members = Absent.map(status(after).nodePriority());
     Map<String, String> old =
         before.getStatus() == null ? Map.of() : Absent.map(before.getStatus().nodePriority());
-    NodeWrightView view = moment.truth().nodeWrights().get(change.name());
+    NodeWrightView view = moment.state().nodeWrights().get(change.name());
     if (view == null || old.keySet().containsAll(members.keySet())) {
       return;
     }
-    CompartmentsAtHand compartments = new CompartmentsAtHand(moment.truth(), after, before);
+    ExpectedCompartments compartments = new ExpectedCompartments(moment.state(), after, before);
     for (String compartment : compartments.names()) {
-      judge(moment, view, after, compartments, compartment, old, members, findings);
+      check(moment, view, after, compartments, compartment, old, members, findings);
     }
   }
 
-  private void judge(
+  private void check(
       Moment moment,
       NodeWrightView view,
       NodeWright after,
-      CompartmentsAtHand compartments,
+      ExpectedCompartments compartments,
       String compartment,
       Map<String, String> old,
       Map<String, String> members,
       Findings findings) {
-    Truth truth = moment.truth();
+    ClusterState state = moment.state();
     SortedSet<String> admitted = new TreeSet<>();
     SortedSet<String> running = new TreeSet<>();
     int population = 0;
     int unprocessed = 0;
-    for (Node node : truth.selected(view)) {
+    for (Node node : state.selected(view)) {
       String name = node.getMetadata().getName();
       if (!compartment.equals(compartments.of(name))) {
         continue;
@@ -102,7 +102,7 @@ final class Budget implements Invariant {
         || compartments.unknown()) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     int size = compartments.size(compartment, population, unprocessed);
     boolean early = !running.isEmpty() && !compartments.allAtOnce(population);
     if (early || admitted.size() > size) {
@@ -118,48 +118,48 @@ final class Budget implements Invariant {
   private boolean isUnprocessed(Moment moment, NodeWrightView view, Node node) {
     return moment.known(Fact.incomplete(view.name(), node.getMetadata().getName()))
         && !drainTimedOut(moment, view, node)
-        && moment.truth().entries(node, view.name()).values().stream()
+        && moment.state().entries(node, view.name()).values().stream()
             .noneMatch(entry -> entry.state() == StageState.ERRORING);
   }
 
   /// A node that went is one less than the decision counted.
   private static boolean anyNodeTouched(Moment moment) {
-    return moment.mayBeUnknown(moment.truth().lastTouched("Node"));
+    return moment.mayBeUnknown(moment.state().lastTouched("Node"));
   }
 
   /// With our cordon, an unfinished Job or an open entry: it gets its place back, and is no
-  /// admission (05 §6.1).
+  /// admission.
   private static boolean atWork(Moment moment, NodeWrightView view, Node node) {
-    Truth truth = moment.truth();
+    ClusterState state = moment.state();
     String name = node.getMetadata().getName();
     return moment.mayHaveWorked(view.name(), name)
         || Absent.map(node.getMetadata().getAnnotations()).containsKey(Keys.cordon(view.name()))
-        || truth.jobs().stream()
+        || state.jobs().stream()
             .anyMatch(
                 job ->
                     job.unfinished()
                         && job.key().node().equals(name)
                         && job.key().nodeWright().equals(view.name()))
-        || truth.entries(node, view.name()).values().stream()
+        || state.entries(node, view.name()).values().stream()
             .anyMatch(entry -> entry.state().open());
   }
 
   /// A member that is eligible and has no outcome.
   private boolean runs(Moment moment, NodeWrightView view, Node node) {
-    Truth truth = moment.truth();
+    ClusterState state = moment.state();
     String name = node.getMetadata().getName();
     boolean out =
         moment.possible(Fact.ignored(name))
             || moment.possible(Fact.tainted(name))
-            || (moment.possible(Fact.lost(name)) && !begun(truth, view, node))
+            || (moment.possible(Fact.lost(name)) && !begun(state, view, node))
             || moment.possible(Fact.unreadable(view.name(), name))
             || nameTaken(moment, view, node);
     boolean failedForGood =
-        truth.entries(node, view.name()).values().stream()
+        state.entries(node, view.name()).values().stream()
             .anyMatch(
                 entry ->
                     entry.state() == StageState.ERRORING
-                        && truth.jobs().stream()
+                        && state.jobs().stream()
                             .noneMatch(
                                 job ->
                                     job.unfinished()
@@ -170,16 +170,16 @@ final class Budget implements Invariant {
     return !out
         && !failedForGood
         && !drainTimedOut(moment, view, node)
-        && !through(truth, view, node)
+        && !through(state, view, node)
         && !Order.maybeClosed(moment, view, node)
         && moment.known(Fact.incomplete(view.name(), name));
   }
 
-  /// Where somebody else's object has the name of a Job that the node needs, it is blocked (02
-  /// LN6), until that name was looked at again.
+  /// Where somebody else's object has the name of a Job that the node needs, it is blocked, until
+  /// that name was looked at again.
   private static boolean nameTaken(Moment moment, NodeWrightView view, Node node) {
     String name = node.getMetadata().getName();
-    return moment.truth().entries(node, view.name()).keySet().stream()
+    return moment.state().entries(node, view.name()).keySet().stream()
         .flatMap(
             ref ->
                 Arrays.stream(Stage.values())
@@ -190,15 +190,15 @@ final class Budget implements Invariant {
 
   private static boolean lookedAtLater(Moment moment, Fact taken) {
     return !moment
-        .truth()
+        .state()
         .ceased(taken)
         .plus(NAMES_LOOKED_AT)
         .isBefore(moment.decidedAt().minus(moment.asked()));
   }
 
-  /// A drain whose time is over is a definitive outcome (04 §8): from that moment on, though the
-  /// node's status says so only a write later, and as long as that stands. By the operator's clock,
-  /// which may be ahead.
+  /// A drain whose time is over is a definitive outcome: from that moment on, though the node's
+  /// status says so only a write later, and as long as that stands. By the operator's clock, which
+  /// may be ahead.
   private boolean drainTimedOut(Moment moment, NodeWrightView view, Node node) {
     Map<String, String> annotations = Absent.map(node.getMetadata().getAnnotations());
     String began = annotations.get(Keys.drainStart(view.name()));
@@ -215,23 +215,22 @@ final class Budget implements Invariant {
     return over || "erroring".equals(annotations.get(Keys.status(view.name())));
   }
 
-  /// A node that is lost keeps its place only while a stage has begun there and is not through (05
-  /// §3.3).
-  private static boolean begun(Truth truth, NodeWrightView view, Node node) {
-    return truth.entries(node, view.name()).values().stream()
+  /// A node that is lost keeps its place only while a stage has begun there and is not through.
+  private static boolean begun(ClusterState state, NodeWrightView view, Node node) {
+    return state.entries(node, view.name()).values().stream()
         .anyMatch(
             entry ->
                 entry.state() == StageState.IN_PROGRESS || entry.state() == StageState.ERRORING);
   }
 
-  /// A deletion is through with a node where nothing runs and nothing is to be uninstalled (02
-  /// LF5): of a package, the version that the spec has.
-  private static boolean through(Truth truth, NodeWrightView view, Node node) {
+  /// A deletion is through with a node where nothing runs and nothing is to be uninstalled: of a
+  /// package, the version that the spec has.
+  private static boolean through(ClusterState state, NodeWrightView view, Node node) {
     return view.deleting()
         && view.spec().packages().values().stream()
             .filter(PackageSpec::uninstallEnabled)
-            .noneMatch(spec -> truth.entries(node, view.name()).containsKey(spec.ref()))
-        && truth.jobs().stream()
+            .noneMatch(spec -> state.entries(node, view.name()).containsKey(spec.ref()))
+        && state.jobs().stream()
             .noneMatch(
                 job ->
                     job.unfinished()

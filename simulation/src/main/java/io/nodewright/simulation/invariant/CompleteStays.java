@@ -13,13 +13,13 @@ final class CompleteStays implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    for (EntryChange entry : EntryChange.of(moment.truth(), change)) {
+    for (EntryChange entry : EntryChange.of(moment.state(), change)) {
       if (entry.created()
           || entry.removed()
           || entry.before().getFirst().state() != StageState.COMPLETE) {
         continue;
       }
-      findings.judged(id());
+      findings.checked(id());
       if (entry.after().getFirst().stage() == entry.before().getFirst().stage()
           && entry.after().getFirst().state() == StageState.ERRORING) {
         findings.violated(id(), moment.at(), entry + ": it was complete");

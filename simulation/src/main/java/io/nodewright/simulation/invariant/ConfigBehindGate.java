@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// LX11: delivered config changes only behind the gate (02 §6): every selected node is sent back to
+/// LX11: delivered config changes only behind the gate: every selected node is sent back to
 /// `config` or not that far yet, none is in the uninstall cycle, none runs a later stage with the
 /// old data, and the changed keys are on the status.
 final class ConfigBehindGate implements Invariant {
@@ -40,26 +40,26 @@ final class ConfigBehindGate implements Invariant {
     if (map.isEmpty()) {
       return;
     }
-    NodeWrightView nodeWright = moment.truth().nodeWrights().get(map.get().nodeWright());
+    NodeWrightView nodeWright = moment.state().nodeWrights().get(map.get().nodeWright());
     if (nodeWright == null || !moment.knewLatest("NodeWright", map.get().nodeWright())) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     if (moment.known(Fact.paused(nodeWright.name()))
         || moment.known(Fact.disabled(nodeWright.name()))) {
       findings.violated(id(), moment.at(), change.name() + " is replaced while held");
     }
-    for (Node node : moment.truth().selected(nodeWright)) {
+    for (Node node : moment.state().selected(nodeWright)) {
       if (moment.knewLatest("Node", node.getMetadata().getName())) {
-        judge(moment, map.get(), nodeWright, node, findings);
+        check(moment, map.get(), nodeWright, node, findings);
       }
     }
     judgeKeys(moment, map.get(), nodeWright, before, after, findings);
   }
 
-  private void judge(
+  private void check(
       Moment moment, ConfigMapView map, NodeWrightView nodeWright, Node node, Findings findings) {
-    PackageRecord entry = moment.truth().entries(node, nodeWright.name()).get(map.ref());
+    PackageRecord entry = moment.state().entries(node, nodeWright.name()).get(map.ref());
     if (entry == null || entry.stage() == Stage.APPLY || entry.stage() == Stage.UPGRADE) {
       return;
     }
@@ -90,7 +90,7 @@ final class ConfigBehindGate implements Invariant {
     changed.addAll(now.keySet());
     changed.removeIf(key -> old.containsKey(key) && old.get(key).equals(now.get(key)));
     var rolledOut = nodeWright.status().configUpdates().get(map.ref().name());
-    boolean nobody = moment.truth().selected(nodeWright).isEmpty();
+    boolean nobody = moment.state().selected(nodeWright).isEmpty();
     if (!nobody && (rolledOut == null || !rolledOut.containsAll(changed))) {
       findings.violated(
           id(),

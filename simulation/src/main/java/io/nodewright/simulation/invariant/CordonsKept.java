@@ -70,7 +70,7 @@ final class CordonsKept implements Invariant {
           "%s leaves %s cordoned, and nobody holds it".formatted(change.who(), change.name()));
     }
     if (takes) {
-      findings.judged(id());
+      findings.checked(id());
       if (was && !UncordonAlone.held(old)) {
         findings.violated(
             id(),
@@ -85,11 +85,11 @@ final class CordonsKept implements Invariant {
       Moment moment, Change<?> change, Pod before, @Nullable Pod after, Findings findings) {
     String node = before.getSpec().getNodeName();
     NodeWrightView nodeWright =
-        Writer.nodeWright(change.who()).map(moment.truth().nodeWrights()::get).orElse(null);
+        Writer.nodeWright(change.who()).map(moment.state().nodeWrights()::get).orElse(null);
     if (nodeWright == null || !moment.knewLatest("NodeWright", nodeWright.name())) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     String told = "%s makes %s go from %s".formatted(change.who(), change.name(), node);
     Instant since = cordonedSince.get(node);
     if ((since == null || since.isAfter(moment.decidedAt())) && moment.knewLatest("Node", node)) {

@@ -39,25 +39,25 @@ final class CordonsWithinBudget implements Invariant {
       }
       return;
     }
-    for (NodeWrightView view : moment.truth().nodeWrights().values()) {
+    for (NodeWrightView view : moment.state().nodeWrights().values()) {
       if (holds(view, after)
           && !holds(view, before)
           && !moment.mayBeUnknown(regrouped)
           && moment.knewLatest("NodeWright", view.name())
           && moment.knewLatest("DeploymentPolicy", view.spec().deploymentPolicy())) {
-        judge(moment, view, change.name(), findings);
+        check(moment, view, change.name(), findings);
       }
     }
   }
 
-  private void judge(Moment moment, NodeWrightView view, String cordoned, Findings findings) {
-    Truth truth = moment.truth();
-    NodeWright stored = truth.server().get(Kind.NODEWRIGHT, view.name()).orElseThrow();
-    CompartmentsAtHand compartments = new CompartmentsAtHand(truth, stored, stored);
+  private void check(Moment moment, NodeWrightView view, String cordoned, Findings findings) {
+    ClusterState state = moment.state();
+    NodeWright stored = state.server().get(Kind.NODEWRIGHT, view.name()).orElseThrow();
+    ExpectedCompartments compartments = new ExpectedCompartments(state, stored, stored);
     String compartment = compartments.of(cordoned);
     List<Node> population =
-        truth.nodes().values().stream()
-            .filter(node -> truth.selects(view, node) || holds(view, node))
+        state.nodes().values().stream()
+            .filter(node -> state.selects(view, node) || holds(view, node))
             .filter(node -> compartments.of(name(node)).equals(compartment))
             .toList();
     List<String> held =
@@ -66,11 +66,11 @@ final class CordonsWithinBudget implements Invariant {
             .filter(
                 node ->
                     compartments.failureThreshold(compartment) == 0
-                        || !mayHaveFailed(truth, view, node))
+                        || !mayHaveFailed(state, view, node))
             .map(CordonsWithinBudget::name)
             .toList();
     int size = compartments.size(compartment, population.size(), 0);
-    findings.judged(id());
+    findings.checked(id());
     if (held.size() >= size) {
       findings.violated(
           id(),
@@ -80,9 +80,9 @@ final class CordonsWithinBudget implements Invariant {
     }
   }
 
-  private static boolean mayHaveFailed(Truth truth, NodeWrightView view, Node node) {
+  private static boolean mayHaveFailed(ClusterState state, NodeWrightView view, Node node) {
     return (view.spec().drain().bounded() && annotated(node, Keys.drainStart(view.name())))
-        || truth.entries(node, view.name()).values().stream()
+        || state.entries(node, view.name()).values().stream()
             .anyMatch(entry -> entry.state() == StageState.ERRORING);
   }
 

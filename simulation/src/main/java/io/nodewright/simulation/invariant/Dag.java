@@ -6,8 +6,7 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// V-dag: no install stage of a package begins before its dependencies are done on that node (02
-/// LG2).
+/// V-dag: no install stage of a package begins before its dependencies are done on that node.
 final class Dag implements Invariant {
 
   @Override
@@ -17,8 +16,8 @@ final class Dag implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    for (EntryChange entry : EntryChange.of(moment.truth(), change)) {
-      NodeWrightView nodeWright = moment.truth().nodeWrights().get(entry.nodeWright());
+    for (EntryChange entry : EntryChange.of(moment.state(), change)) {
+      NodeWrightView nodeWright = moment.state().nodeWrights().get(entry.nodeWright());
       if (nodeWright == null || !entry.starts() || !begins(entry)) {
         continue;
       }
@@ -26,14 +25,14 @@ final class Dag implements Invariant {
       if (spec == null || !spec.ref().equals(entry.ref()) || spec.dependsOn().isEmpty()) {
         continue;
       }
-      findings.judged(id());
+      findings.checked(id());
       for (String dependency : spec.dependsOn().keySet()) {
         PackageSpec needed = nodeWright.spec().packages().get(dependency);
         boolean doneByThis =
             needed != null
                 && change.after() instanceof Node after
-                && Truth.done(
-                    nodeWright, needed, moment.truth().entries(after, entry.nodeWright()));
+                && ClusterState.done(
+                    nodeWright, needed, moment.state().entries(after, entry.nodeWright()));
         if (!doneByThis
             && moment.known(Fact.notDone(entry.nodeWright(), dependency, entry.nodeName()))
             && moment.knewLatest("NodeWright", entry.nodeWright())

@@ -67,7 +67,7 @@ final class DecidedOn implements Invariant {
     if (old.equals(now)) {
       return;
     }
-    boolean judged = false;
+    boolean checked = false;
     Set<String> keys = new HashSet<>(old.keySet());
     keys.addAll(now.keySet());
     for (String key : keys) {
@@ -76,9 +76,9 @@ final class DecidedOn implements Invariant {
       }
       String name = identity + " " + key;
       if (Moment.byOperator(change) && change.before() instanceof Node) {
-        judged = true;
+        checked = true;
         if (!isAsDecidedOn(moment, name, old.getOrDefault(key, ""))) {
-          judge(moment, change, name, findings);
+          check(moment, change, name, findings);
         }
       }
       note(name, change);
@@ -86,8 +86,8 @@ final class DecidedOn implements Invariant {
           .computeIfAbsent(name, each -> new TreeMap<>())
           .put(change.at(), now.getOrDefault(key, ""));
     }
-    if (judged) {
-      judge(moment, change, identity, findings);
+    if (checked) {
+      check(moment, change, identity, findings);
     }
   }
 
@@ -97,7 +97,7 @@ final class DecidedOn implements Invariant {
         && change.before() instanceof NodeWright before
         && change.after() instanceof NodeWright after
         && !Objects.equals(before.getStatus(), after.getStatus())) {
-      judge(moment, change, name, findings);
+      check(moment, change, name, findings);
     }
     note(name, change);
   }
@@ -111,12 +111,12 @@ final class DecidedOn implements Invariant {
         && before.getMetadata().getDeletionTimestamp() == null
         && (change.after() == null
             || change.after().getMetadata().getDeletionTimestamp() != null)) {
-      judge(moment, change, name, findings);
+      check(moment, change, name, findings);
     }
   }
 
-  private void judge(Moment moment, Change<?> change, String what, Findings findings) {
-    findings.judged(id());
+  private void check(Moment moment, Change<?> change, String what, Findings findings) {
+    findings.checked(id());
     Last last = lastChanges.get(what);
     Instant decided =
         change.kind() == Kind.NODEWRIGHT ? origin.lastDecidedAt() : moment.decidedAt();

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// V-delete and LX15: the finalizer goes only when no enabled package is recorded on a selected
-/// node and our keys are off the nodes, but for records that stay as markers (02 LF6, LF7). That it
-/// goes in the end is part of V-live.
+/// node and our keys are off the nodes, but for records that stay as markers. That it goes in the
+/// end is part of V-live.
 final class DeletionEnds implements Invariant {
 
   @Override
@@ -26,16 +26,16 @@ final class DeletionEnds implements Invariant {
     if (change.kind() != Kind.NODEWRIGHT || !Moment.byOperator(change) || !finalizerGoes(change)) {
       return;
     }
-    findings.judged(id());
-    findings.judged("LX15");
-    NodeWrightView nodeWright = moment.truth().nodeWrights().get(change.name());
+    findings.checked(id());
+    findings.checked("LX15");
+    NodeWrightView nodeWright = moment.state().nodeWrights().get(change.name());
     if (nodeWright == null || !nodeWright.deleting()) {
       findings.violated(id(), moment.at(), change.name() + " is not being deleted");
       return;
     }
-    for (Node node : moment.truth().nodes().values()) {
+    for (Node node : moment.state().nodes().values()) {
       if (moment.knewLatest("Node", node.getMetadata().getName())) {
-        judge(moment, nodeWright, node, findings);
+        check(moment, nodeWright, node, findings);
       }
     }
   }
@@ -51,11 +51,11 @@ final class DeletionEnds implements Invariant {
         && Absent.list(object.getMetadata().getFinalizers()).contains(Keys.FINALIZER);
   }
 
-  private void judge(Moment moment, NodeWrightView nodeWright, Node node, Findings findings) {
+  private void check(Moment moment, NodeWrightView nodeWright, Node node, Findings findings) {
     String name = nodeWright.name();
     String nodeName = node.getMetadata().getName();
-    var entries = moment.truth().entries(node, name);
-    if (moment.truth().selects(nodeWright, node)) {
+    var entries = moment.state().entries(node, name);
+    if (moment.state().selects(nodeWright, node)) {
       for (PackageSpec spec : nodeWright.spec().packages().values()) {
         if (spec.uninstallEnabled() && entries.containsKey(spec.ref())) {
           findings.violated(

@@ -16,11 +16,11 @@ final class EntriesBegin implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    for (EntryChange entry : EntryChange.of(moment.truth(), change)) {
+    for (EntryChange entry : EntryChange.of(moment.state(), change)) {
       if (!entry.created()) {
         continue;
       }
-      findings.judged(id());
+      findings.checked(id());
       PackageRecord after = entry.after().getFirst();
       boolean begins =
           (after.stage() == Stage.APPLY || after.stage() == Stage.UPGRADE)

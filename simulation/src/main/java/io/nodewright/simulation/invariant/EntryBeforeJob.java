@@ -32,14 +32,14 @@ final class EntryBeforeJob implements Invariant {
       return;
     }
     JobKey key = job.get().key();
-    Node node = moment.truth().nodes().get(key.node());
+    Node node = moment.state().nodes().get(key.node());
     if (node == null
         || !moment.knewLatest("Node", key.node())
         || ofOtherLeader(key.node(), Writer.process(change.who()), moment)) {
       return;
     }
-    findings.judged(id());
-    PackageRecord entry = moment.truth().entries(node, key.nodeWright()).get(key.ref());
+    findings.checked(id());
+    PackageRecord entry = moment.state().entries(node, key.nodeWright()).get(key.ref());
     if (entry == null || entry.stage() != key.stage() || !entry.state().open()) {
       findings.violated(
           id(),

@@ -35,11 +35,11 @@ record EntryChange(
   }
 
   /// The changes of entries that an operator's write of a node makes; none for other changes.
-  static List<EntryChange> of(Truth truth, Change<?> change) {
-    return truth.entryChanges(change);
+  static List<EntryChange> of(ClusterState state, Change<?> change) {
+    return state.entryChanges(change);
   }
 
-  static List<EntryChange> made(Truth truth, Change<?> change) {
+  static List<EntryChange> made(ClusterState state, Change<?> change) {
     Optional<String> nodeWright = Writer.nodeWright(change.who());
     if (change.kind() != Kind.NODE
         || nodeWright.isEmpty()
@@ -49,8 +49,8 @@ record EntryChange(
             before.getMetadata().getAnnotations(), after.getMetadata().getAnnotations())) {
       return List.of();
     }
-    if (!(truth.record(before, nodeWright.get()) instanceof NodeState.Known(var old))
-        || !(truth.record(after, nodeWright.get()) instanceof NodeState.Known(var now))
+    if (!(state.record(before, nodeWright.get()) instanceof NodeState.Known(var old))
+        || !(state.record(after, nodeWright.get()) instanceof NodeState.Known(var now))
         || old.equals(now)) {
       return List.of();
     }
@@ -89,7 +89,7 @@ record EntryChange(
 
   /// Whether a stage begins: the entry comes to stand at another stage, in progress. Only what
   /// comes after an uninstall does not begin with that: there it is how the uninstall's end is
-  /// recorded, and the interrupt begins with its Job (02 §4.8).
+  /// recorded, and the interrupt begins with its Job.
   boolean starts() {
     return !removed()
         && after.getFirst().state() == StageState.IN_PROGRESS

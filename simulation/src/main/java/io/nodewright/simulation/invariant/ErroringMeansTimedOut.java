@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /// LX12: a node's status turns `erroring` only when a stage has no retry left: its entry is
 /// erroring, and no unfinished Job works on it, for one that only waits to be counted as failed
-/// (LW5) does not. A drain that has begun may have timed out (04 §6).
+/// (LW5) does not. A drain that has begun may have timed out.
 final class ErroringMeansTimedOut implements Invariant {
 
   private static final String ERRORING = "erroring";
@@ -38,14 +38,14 @@ final class ErroringMeansTimedOut implements Invariant {
     if (!ERRORING.equals(now.get(key)) || ERRORING.equals(old.get(key))) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     boolean timedOut =
         now.containsKey(Keys.drainStart(nodeWright.get()))
-            || moment.truth().entries(after, nodeWright.get()).values().stream()
+            || moment.state().entries(after, nodeWright.get()).values().stream()
                 .filter(entry -> entry.state() == StageState.ERRORING)
                 .anyMatch(
                     entry ->
-                        moment.truth().jobs().stream()
+                        moment.state().jobs().stream()
                             .noneMatch(
                                 job ->
                                     job.unfinished()

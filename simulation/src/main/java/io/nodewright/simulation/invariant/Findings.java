@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What invariants found in a run: how often each had something to judge, and what was wrong.
+/// What invariants found in a run: how often each had something to check, and what was wrong.
 public final class Findings {
 
-  private final SortedMap<String, Long> judged = new TreeMap<>();
+  private final SortedMap<String, Long> checked = new TreeMap<>();
   private final List<Violation> violations = new ArrayList<>();
 
-  /// An invariant had something to judge.
-  public void judged(String id) {
-    judged.merge(id, 1L, Long::sum);
+  /// An invariant had something to check.
+  public void checked(String id) {
+    checked.merge(id, 1L, Long::sum);
   }
 
   /// An invariant does not hold.
@@ -25,9 +25,9 @@ public final class Findings {
     violations.add(new Violation(id, at, sentence));
   }
 
-  /// How often each invariant had something to judge.
-  public SortedMap<String, Long> judged() {
-    return Collections.unmodifiableSortedMap(judged);
+  /// How often each invariant had something to check.
+  public SortedMap<String, Long> checked() {
+    return Collections.unmodifiableSortedMap(checked);
   }
 
   /// Whether anything was wrong.

@@ -5,9 +5,9 @@ import io.fabric8.kubernetes.api.model.Taint;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.Absent;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.simulation.people.Gates;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.user.Gates;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// V-taint: the runtime-required taint goes only when every NodeWright with `runtimeRequired` that
 /// selects the node, disabled ones aside, is complete there, and is neither paused nor being
-/// deleted (05 §13.3); it comes only to a node that is new, or was rebooted and is worked on anew,
-/// with its mark (05 §13.2, §14); and a new node carries nothing else of ours before it.
+/// deleted; it comes only to a node that is new, or was rebooted and is worked on anew, with its
+/// mark; and a new node carries nothing else of ours before it.
 final class GateKept implements Invariant {
 
   private final boolean reapplyOnReboot;
@@ -38,7 +38,7 @@ final class GateKept implements Invariant {
     if (change.kind() != Kind.NODE || !(change.after() instanceof Node after)) {
       return;
     }
-    if (!Truth.bootId(change.before()).equals(Truth.bootId(after))) {
+    if (!ClusterState.bootId(change.before()).equals(ClusterState.bootId(after))) {
       rebooted.put(change.name(), change.at());
     }
     if (!Moment.byOperator(change) || !(change.before() instanceof Node before)) {
@@ -47,7 +47,7 @@ final class GateKept implements Invariant {
     List<Taint> old = gates(before);
     List<Taint> now = gates(after);
     if (!now.containsAll(old)) {
-      findings.judged(id());
+      findings.checked(id());
       keptBy(moment, before)
           .ifPresent(
               why ->
@@ -58,7 +58,7 @@ final class GateKept implements Invariant {
                           .formatted(change.who(), change.name(), why)));
     }
     if (!old.containsAll(now)) {
-      findings.judged(id());
+      findings.checked(id());
       comesWrongly(moment, before, after)
           .ifPresent(
               why ->
@@ -66,8 +66,8 @@ final class GateKept implements Invariant {
                       id(),
                       moment.at(),
                       "%s gates %s, though %s".formatted(change.who(), change.name(), why)));
-    } else if (Truth.untouched(before) && !Truth.untouched(after)) {
-      findings.judged(id());
+    } else if (ClusterState.untouched(before) && !ClusterState.untouched(after)) {
+      findings.checked(id());
       if (moment.known(Fact.heldOut(change.name()))) {
         findings.violated(
             id(),
@@ -83,11 +83,11 @@ final class GateKept implements Invariant {
     if (!moment.knewLatest("Node", name)) {
       return Optional.empty();
     }
-    boolean unsure = moment.mayBeUnknown(moment.truth().nodeWrightWent());
+    boolean unsure = moment.mayBeUnknown(moment.state().nodeWrightWent());
     // A taint that the operator added goes with the last NodeWright that needs it.
     boolean ours = Absent.map(node.getMetadata().getAnnotations()).containsKey(Keys.OWN_TAINT);
     boolean asked = false;
-    for (NodeWrightView each : moment.truth().nodeWrights().values()) {
+    for (NodeWrightView each : moment.state().nodeWrights().values()) {
       if (!moment.knewLatest("NodeWright", each.name())) {
         unsure = true;
         continue;
@@ -95,7 +95,7 @@ final class GateKept implements Invariant {
       if (!each.spec().runtimeRequired()
           || each.disabled()
           || (ours && each.deleting() && !moment.known(Fact.holdsBack(each.name(), name)))
-          || !moment.truth().selects(each, node)) {
+          || !moment.state().selects(each, node)) {
         continue;
       }
       asked = true;
@@ -132,16 +132,16 @@ final class GateKept implements Invariant {
       return Optional.of("there is no mark of that");
     }
     boolean unsure =
-        moment.mayBeUnknown(moment.truth().nodeWrightWent())
-            || moment.truth().nodeWrights().keySet().stream()
+        moment.mayBeUnknown(moment.state().nodeWrightWent())
+            || moment.state().nodeWrights().keySet().stream()
                 .anyMatch(name -> !moment.knewLatest("NodeWright", name));
-    boolean isNew = Truth.untouched(before);
+    boolean isNew = ClusterState.untouched(before);
     boolean asked =
-        moment.truth().nodeWrights().values().stream()
+        moment.state().nodeWrights().values().stream()
             .anyMatch(
                 each ->
-                    Truth.gatesNew(each)
-                        && moment.truth().selects(each, before)
+                    ClusterState.gatesNew(each)
+                        && moment.state().selects(each, before)
                         && (isNew || rebootOpen(moment, each, before)));
     return asked || unsure || !moment.knewLatest("Node", before.getMetadata().getName())
         ? Optional.empty()
@@ -151,7 +151,7 @@ final class GateKept implements Invariant {
   /// Whether the node has another boot than the one that the NodeWright handled last.
   private boolean rebootOpen(Moment moment, NodeWrightView by, Node node) {
     @Nullable String handled = by.status().nodeBootIds().get(node.getMetadata().getName());
-    return reapplyOnReboot && handled != null && !handled.equals(Truth.bootId(node));
+    return reapplyOnReboot && handled != null && !handled.equals(ClusterState.bootId(node));
   }
 
   private boolean mayBeUnseen(Moment moment, String node) {

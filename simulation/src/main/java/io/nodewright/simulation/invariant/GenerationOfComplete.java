@@ -29,7 +29,7 @@ final class GenerationOfComplete implements Invariant {
     if (Objects.equals(old, status.observedGeneration()) || status.observedGeneration() == null) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     boolean right =
         "complete".equals(status.status())
             && status.observedGeneration() <= after.getMetadata().getGeneration();

@@ -28,7 +28,7 @@ final class Hold implements Invariant {
         || !(change.after() instanceof Job after)) {
       return;
     }
-    Optional<JobFacts> job = moment.truth().views().job(after);
+    Optional<JobFacts> job = moment.state().views().job(after);
     boolean created = change.before() == null;
     boolean resumed =
         change.before() instanceof Job before
@@ -37,7 +37,7 @@ final class Hold implements Invariant {
     if (job.isEmpty() || (!created && !resumed)) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     String nodeWright = job.get().key().nodeWright();
     String node = job.get().key().node();
     List<Fact> holds =
@@ -54,7 +54,7 @@ final class Hold implements Invariant {
     }
   }
 
-  /// Nobody is asked to leave a node (04 §16).
+  /// Nobody is asked to leave a node.
   private void pod(Moment moment, Change<?> change, Findings findings) {
     Optional<String> nodeWright = Writer.nodeWright(change.who());
     if (nodeWright.isEmpty()
@@ -63,7 +63,7 @@ final class Hold implements Invariant {
         || before.getMetadata().getDeletionTimestamp() != null) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     for (Fact fact :
         List.of(
             Fact.paused(nodeWright.get()),

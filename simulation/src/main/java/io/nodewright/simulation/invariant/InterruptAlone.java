@@ -17,7 +17,7 @@ final class InterruptAlone implements Invariant {
     if (job == null || !Moment.byOperator(change)) {
       return;
     }
-    for (JobFacts other : moment.truth().jobs()) {
+    for (JobFacts other : moment.state().jobs()) {
       if (other.name().equals(job.name())) {
         continue;
       }
@@ -25,7 +25,7 @@ final class InterruptAlone implements Invariant {
       if (!interrupts || !other.key().node().equals(job.key().node())) {
         continue;
       }
-      findings.judged(id());
+      findings.checked(id());
       if (other.unfinished() && !other.suspended() && moment.knewLatest("Job", other.name())) {
         findings.violated(
             id(),

@@ -6,10 +6,10 @@ import io.nodewright.simulation.server.Change;
 import java.time.Instant;
 
 /// One rule that holds in every run. Looks at each stored change and each run of a stage, before
-/// they are part of the [Truth].
+/// they are part of the [ClusterState].
 interface Invariant {
 
-  /// Its id in the design or the contract.
+  /// The id under which violations are reported.
   String id();
 
   /// A change was stored.
@@ -19,9 +19,9 @@ interface Invariant {
   default void ran(
       Moment moment, String node, Host.Moment what, Host.StageRun run, Findings findings) {}
 
-  /// A pass decided.
+  /// A reconcile decided.
   default void decided(Instant at, Decision decision, Findings findings) {}
 
   /// The world is calm and should be settled since that time, and is not.
-  default void unsettled(Truth truth, Instant since, Findings findings) {}
+  default void unsettled(ClusterState state, Instant since, Findings findings) {}
 }

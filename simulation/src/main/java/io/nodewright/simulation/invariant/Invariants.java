@@ -6,7 +6,7 @@ import io.nodewright.simulation.operator.WriteOrigin;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,27 +17,27 @@ import java.util.function.Function;
 /// V-crash, V-isolation.
 public final class Invariants {
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final WriteOrigin origin;
   private final Duration lag;
   private final Duration asked;
-  private final Truth truth;
+  private final ClusterState state;
   private final Findings findings;
   private final List<Invariant> all;
 
   /// @param origin tells when writes were decided
   public Invariants(
       Scenario scenario,
-      Agenda agenda,
+      EventQueue queue,
       ApiServer server,
       WriteOrigin origin,
       Function<String, Optional<Host>> hosts,
       Findings findings) {
-    this.agenda = agenda;
+    this.queue = queue;
     this.origin = origin;
     this.lag = Lag.of(scenario);
     this.asked = Lag.asked(scenario);
-    this.truth = new Truth(server);
+    this.state = new ClusterState(server);
     this.findings = findings;
     this.all =
         List.of(
@@ -82,15 +82,15 @@ public final class Invariants {
   }
 
   /// What is stored.
-  public Truth truth() {
-    return truth;
+  public ClusterState state() {
+    return state;
   }
 
-  /// A change was stored: it is judged, and then part of the truth.
+  /// A change was stored: it is checked, and then part of the cluster state.
   public void changed(Change<?> change) {
     Moment moment = moment();
     all.forEach(each -> each.changed(moment, change, findings));
-    truth.apply(change);
+    state.apply(change);
   }
 
   /// Something happened in a run of a stage.
@@ -99,14 +99,14 @@ public final class Invariants {
     all.forEach(each -> each.ran(moment, node, what, run, findings));
   }
 
-  /// A pass decided.
+  /// A reconcile decided.
   public void decided(Instant at, Decision decision) {
     all.forEach(each -> each.decided(at, decision, findings));
   }
 
   private Moment moment() {
-    Instant now = agenda.now();
+    Instant now = queue.now();
     Instant decided = origin.decidedAt();
-    return new Moment(now, truth, decided.isAfter(now) ? now : decided, lag, asked);
+    return new Moment(now, state, decided.isAfter(now) ? now : decided, lag, asked);
   }
 }

@@ -1,9 +1,9 @@
 package io.nodewright.simulation.invariant;
 
-import io.nodewright.simulation.scenario.Deed;
 import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.Scenario;
-import io.nodewright.simulation.scenario.Trouble;
+import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 
 /// How late what the operator sees may be in a run, by its disturbances.
@@ -27,8 +27,8 @@ final class Lag {
   static Duration asked(Scenario scenario) {
     Duration latest = of(scenario);
     for (Disturbance disturbance : scenario.disturbances()) {
-      if (disturbance instanceof Disturbance.Spell spell && holdsRequests(spell.trouble())) {
-        latest = latest.plus(spell.to().minus(spell.from())).plus(ONE_REQUEST);
+      if (disturbance instanceof Disturbance.FaultWindow window && holdsRequests(window.fault())) {
+        latest = latest.plus(window.to().minus(window.from())).plus(ONE_REQUEST);
       }
     }
     return latest;
@@ -39,7 +39,7 @@ final class Lag {
     Duration most = Duration.ZERO;
     for (Disturbance disturbance : scenario.disturbances()) {
       if (disturbance instanceof Disturbance.Act act
-          && act.deed() instanceof Deed.ShiftClock(Duration by)
+          && act.action() instanceof UserAction.ShiftClock(Duration by)
           && by.abs().compareTo(most) > 0) {
         most = by.abs();
       }
@@ -47,34 +47,34 @@ final class Lag {
     return most;
   }
 
-  private static boolean holdsRequests(Trouble trouble) {
-    return trouble instanceof Trouble.Outage
-        || trouble instanceof Trouble.ApiErrors
-        || trouble instanceof Trouble.SlowApi
-        || trouble instanceof Trouble.LostRequests;
+  private static boolean holdsRequests(Fault fault) {
+    return fault instanceof Fault.Outage
+        || fault instanceof Fault.ApiErrors
+        || fault instanceof Fault.SlowApi
+        || fault instanceof Fault.LostRequests;
   }
 
   private static Duration of(Disturbance disturbance) {
     return switch (disturbance) {
-      case Disturbance.Spell spell -> of(spell.trouble());
-      case Disturbance.Act act -> of(act.deed());
+      case Disturbance.FaultWindow window -> of(window.fault());
+      case Disturbance.Act act -> of(act.action());
     };
   }
 
-  private static Duration of(Trouble trouble) {
-    return switch (trouble) {
-      case Trouble.LateWatches late -> ALWAYS.plus(late.most());
-      case Trouble.MergedWatches merged -> ALWAYS.plus(merged.lag().multipliedBy(2));
-      case Trouble.RedeliveredWatches again -> ALWAYS.plus(again.again().multipliedBy(2));
-      case Trouble.BrokenWatches broken -> ALWAYS.plus(broken.until().multipliedBy(4));
+  private static Duration of(Fault fault) {
+    return switch (fault) {
+      case Fault.LateWatches late -> ALWAYS.plus(late.most());
+      case Fault.MergedWatches merged -> ALWAYS.plus(merged.lag().multipliedBy(2));
+      case Fault.RedeliveredWatches again -> ALWAYS.plus(again.again().multipliedBy(2));
+      case Fault.BrokenWatches broken -> ALWAYS.plus(broken.until().multipliedBy(4));
       default -> ALWAYS;
     };
   }
 
-  private static Duration of(Deed deed) {
-    return switch (deed) {
-      case Deed.BreakWatches broken -> ALWAYS.plus(broken.until().multipliedBy(3));
-      case Deed.TakeOver over -> ALWAYS.plus(over.overlap()).plus(over.standstill());
+  private static Duration of(UserAction action) {
+    return switch (action) {
+      case UserAction.BreakWatches broken -> ALWAYS.plus(broken.until().multipliedBy(3));
+      case UserAction.TakeOver over -> ALWAYS.plus(over.overlap()).plus(over.standstill());
       default -> ALWAYS;
     };
   }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /// LX10: an entry of a package or version that is not in the spec is changed or removed by nothing
 /// but the completion of an upgrade or of that version's uninstall. Recording what a Job of that
-/// version came to is no change of ours (02 §4.11).
+/// version came to is no change of ours.
 final class LeftoversStay implements Invariant {
 
   private final boolean reapplyOnReboot;
@@ -25,18 +25,18 @@ final class LeftoversStay implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    List<EntryChange> all = EntryChange.of(moment.truth(), change);
+    List<EntryChange> all = EntryChange.of(moment.state(), change);
     for (EntryChange entry : all) {
-      NodeWrightView nodeWright = moment.truth().nodeWrights().get(entry.nodeWright());
+      NodeWrightView nodeWright = moment.state().nodeWrights().get(entry.nodeWright());
       if (nodeWright == null
           || entry.created()
           || !leftover(nodeWright, entry)
           || !moment.knewLatest("NodeWright", entry.nodeWright())) {
         continue;
       }
-      findings.judged(id());
+      findings.checked(id());
       if (!removedByUpgrade(entry, all)
-          && !removedByUninstall(moment.truth(), entry)
+          && !removedByUninstall(moment.state(), entry)
           && !recordsItsJob(entry)
           && !(reapplyOnReboot && removedByReboot(nodeWright, entry))) {
         findings.violated(id(), moment.at(), entry + ": it is a leftover");
@@ -44,10 +44,10 @@ final class LeftoversStay implements Invariant {
     }
   }
 
-  /// A reboot takes the whole record away, leftovers included (02 §4.17).
+  /// A reboot takes the whole record away, leftovers included.
   private static boolean removedByReboot(NodeWrightView nodeWright, EntryChange entry) {
     String handled = nodeWright.status().nodeBootIds().getOrDefault(entry.nodeName(), "");
-    return entry.removed() && !handled.equals(Truth.bootId(entry.node()));
+    return entry.removed() && !handled.equals(ClusterState.bootId(entry.node()));
   }
 
   private static boolean leftover(NodeWrightView nodeWright, EntryChange entry) {
@@ -65,9 +65,9 @@ final class LeftoversStay implements Invariant {
                         && other.after().getFirst().at(Stage.UPGRADE, StageState.COMPLETE));
   }
 
-  private static boolean removedByUninstall(Truth truth, EntryChange entry) {
+  private static boolean removedByUninstall(ClusterState state, EntryChange entry) {
     return entry.removed()
-        && truth.jobs().stream()
+        && state.jobs().stream()
             .anyMatch(
                 job ->
                     job.key().stage() == Stage.UNINSTALL

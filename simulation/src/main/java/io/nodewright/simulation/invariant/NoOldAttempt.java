@@ -46,8 +46,8 @@ final class NoOldAttempt implements Invariant {
     if (earlier.isEmpty()) {
       return;
     }
-    findings.judged(id());
-    for (Pod pod : moment.truth().server().list(Kind.POD)) {
+    findings.checked(id());
+    for (Pod pod : moment.state().server().list(Kind.POD)) {
       boolean over = pod.getStatus() != null && OVER.contains(pod.getStatus().getPhase());
       if (!over
           && Absent.list(pod.getMetadata().getOwnerReferences()).stream()

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Node orders (05 §8): handed out without gaps and never twice within a rollout, in the order of
-/// names within a pass, unchanged while a node is a member, and the value that its Jobs get.
+/// Node orders: handed out without gaps and never twice within a rollout, in the order of names
+/// within a reconcile, unchanged while a node is a member, and the value that its Jobs get.
 /// Ordering restarts when a package's version changes or a person resets, at no other time.
 final class NodeOrder implements Invariant {
 
@@ -73,7 +73,7 @@ final class NodeOrder implements Invariant {
     if (orders.equals(handed.orders) && offset + members.size() == handed.next && !restarts) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     if (!orders.keySet().equals(members)) {
       findings.violated(
           id(), moment.at(), "%s pins %s for members %s".formatted(name, orders, members));
@@ -106,7 +106,7 @@ final class NodeOrder implements Invariant {
   }
 
   /// Those that are at work without being members enter before those that are picked in the same
-  /// pass, and have an earlier time.
+  /// reconcile, and have an earlier time.
   private static List<String> byTimeAndName(NodeWrightStatus status) {
     return Absent.map(status.nodePriority()).entrySet().stream()
         .sorted(
@@ -118,7 +118,7 @@ final class NodeOrder implements Invariant {
 
   private void job(Moment moment, JobFacts job, Job created, Findings findings) {
     moment
-        .truth()
+        .state()
         .server()
         .get(Kind.NODEWRIGHT, job.key().nodeWright())
         .filter(each -> !restartIsDue(each))
@@ -126,8 +126,8 @@ final class NodeOrder implements Invariant {
         .ifPresent(handed -> job(moment, job, created, handed, findings));
   }
 
-  /// A pass that sees another version of a package counts anew, and its Jobs may be there before
-  /// its status is.
+  /// A reconcile that sees another version of a package counts anew, and its Jobs may be there
+  /// before its status is.
   private boolean restartIsDue(NodeWright nodeWright) {
     Handed handed = byUid.get(nodeWright.getMetadata().getUid());
     return handed != null && handed.versions.changedIn(VersionsSeen.of(nodeWright));
@@ -139,7 +139,7 @@ final class NodeOrder implements Invariant {
     if (order == null || moment.mayBeUnknown(handed.since.getOrDefault(node, Instant.MAX))) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     boolean told =
         created.getSpec().getTemplate().getSpec().getInitContainers().stream()
             .flatMap(each -> each.getEnv().stream())

@@ -56,7 +56,7 @@ final class Once implements Invariant {
         && (change.before() == null ? change.after() : change.before()) instanceof ConfigMap map) {
       String name =
           Absent.text(Absent.map(map.getMetadata().getAnnotations()).get(Keys.PACKAGE_NAME));
-      causes.put(ofPackage(Truth.nodeWrightOf(map), name), moment.at());
+      causes.put(ofPackage(ClusterState.nodeWrightOf(map), name), moment.at());
     }
   }
 
@@ -76,7 +76,7 @@ final class Once implements Invariant {
           return;
         }
         Host.StageRun before = last.run;
-        findings.judged(id());
+        findings.checked(id());
         boolean caused =
             !before.config().equals(run.config())
                 || causedSince(last.knew, ofPackage(run.nodeWright(), run.ref().name()))
@@ -101,7 +101,7 @@ final class Once implements Invariant {
     if (change.after() instanceof Job after) {
       boolean complete =
           moment
-              .truth()
+              .state()
               .views()
               .job(after)
               .filter(job -> job.phase() instanceof JobPhase.Complete)
@@ -131,9 +131,9 @@ final class Once implements Invariant {
 
   private void nodeWright(Moment moment, Change<?> change) {
     NodeWrightView before =
-        change.before() instanceof NodeWright old ? moment.truth().views().nodeWright(old) : null;
+        change.before() instanceof NodeWright old ? moment.state().views().nodeWright(old) : null;
     NodeWrightView after =
-        change.after() instanceof NodeWright now ? moment.truth().views().nodeWright(now) : null;
+        change.after() instanceof NodeWright now ? moment.state().views().nodeWright(now) : null;
     Set<String> names = new HashSet<>();
     Optional.ofNullable(before).ifPresent(view -> names.addAll(view.spec().packages().keySet()));
     Optional.ofNullable(after).ifPresent(view -> names.addAll(view.spec().packages().keySet()));
@@ -150,10 +150,11 @@ final class Once implements Invariant {
   private void node(Moment moment, Change<?> change) {
     Map<String, String> old = annotations(change.before());
     Map<String, String> now = annotations(change.after());
-    for (String nodeWright : moment.truth().nodeWrights().keySet()) {
+    for (String nodeWright : moment.state().nodeWrights().keySet()) {
       String key = Keys.nodeState(nodeWright);
       boolean rebooted =
-          reapplyOnReboot && !Truth.bootId(change.before()).equals(Truth.bootId(change.after()));
+          reapplyOnReboot
+              && !ClusterState.bootId(change.before()).equals(ClusterState.bootId(change.after()));
       if (!Objects.equals(old.get(key), now.get(key)) || rebooted) {
         causes.put(ofNode(nodeWright, change.name()), moment.at());
       }
@@ -161,7 +162,7 @@ final class Once implements Invariant {
   }
 
   /// Whether the package was put on the host since: what follows `apply` and `upgrade` runs after
-  /// each of them. A version that was put there before another one is put there anew (02 §4.5).
+  /// each of them. A version that was put there before another one is put there anew.
   private boolean putOnHostSince(Instant when, Run key) {
     List<String> first = List.of(Stage.APPLY.word(), Stage.UPGRADE.word());
     return !first.contains(key.stage)

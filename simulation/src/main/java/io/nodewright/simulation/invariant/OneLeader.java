@@ -31,7 +31,7 @@ final class OneLeader implements Invariant {
     if (next == null) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     if (moment.decidedAt().isAfter(next.getValue().plus(moment.lag()))) {
       findings.violated(
           id(),

@@ -26,9 +26,9 @@ final class OneUnfinishedJob implements Invariant {
     if (job.isEmpty()) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     String process = Writer.process(change.who());
-    moment.truth().jobs().stream()
+    moment.state().jobs().stream()
         .filter(other -> other.unfinished() && same(other, job.get()))
         .filter(other -> !ofNextLeader(other, process, moment))
         .findFirst()

@@ -11,9 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// V-order: on a node no stage of a NodeWright begins while an earlier one is paused there, or is
-/// neither complete nor disabled; `sequencing: all` holds for all nodes (05 §12.2). One that is
-/// being deleted holds where it has something to uninstall: elsewhere it never becomes complete any
-/// more.
+/// neither complete nor disabled; `sequencing: all` holds for all nodes. One that is being deleted
+/// holds where it has something to uninstall: elsewhere it never becomes complete any more.
 final class Order implements Invariant {
 
   @Override
@@ -23,7 +22,7 @@ final class Order implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    for (EntryChange entry : EntryChange.of(moment.truth(), change)) {
+    for (EntryChange entry : EntryChange.of(moment.state(), change)) {
       if (entry.starts() && !entry.sentBack()) {
         begins(moment, entry.nodeWright(), entry.node(), entry, findings);
       }
@@ -39,14 +38,14 @@ final class Order implements Invariant {
   /// end.
   private void interrupt(Moment moment, Job created, Findings findings) {
     moment
-        .truth()
+        .state()
         .views()
         .job(created)
         .map(JobFacts::key)
         .filter(key -> key.stage() == Stage.UNINSTALL_INTERRUPT)
         .ifPresent(
             key -> {
-              Node node = moment.truth().nodes().get(key.node());
+              Node node = moment.state().nodes().get(key.node());
               if (node != null) {
                 begins(moment, key.nodeWright(), node, key, findings);
               }
@@ -54,23 +53,23 @@ final class Order implements Invariant {
   }
 
   private void begins(Moment moment, String nodeWright, Node node, Object what, Findings findings) {
-    NodeWrightView subject = moment.truth().nodeWrights().get(nodeWright);
+    NodeWrightView subject = moment.state().nodeWrights().get(nodeWright);
     if (subject == null) {
       return;
     }
-    findings.judged(id());
-    moment.truth().nodeWrights().values().stream()
+    findings.checked(id());
+    moment.state().nodeWrights().values().stream()
         .filter(other -> earlier(other, subject))
         .flatMap(other -> holds(moment, other, subject, node).stream())
         .forEach(why -> findings.violated(id(), moment.at(), what + " begins, though " + why));
   }
 
-  /// Whether an earlier NodeWright may have held the subject on a node, as the decision saw it (05
-  /// §12.2): one that holds it now, or did so a moment ago, or was edited or gone a moment ago.
+  /// Whether an earlier NodeWright may have held the subject on a node, as the decision saw it: one
+  /// that holds it now, or did so a moment ago, or was edited or gone a moment ago.
   static boolean maybeClosed(Moment moment, NodeWrightView subject, Node node) {
-    Truth truth = moment.truth();
-    return moment.mayBeUnknown(truth.nodeWrightWent())
-        || truth.nodeWrights().values().stream()
+    ClusterState state = moment.state();
+    return moment.mayBeUnknown(state.nodeWrightWent())
+        || state.nodeWrights().values().stream()
             .filter(other -> earlier(other, subject))
             .anyMatch(other -> mayHold(moment, other, subject, node));
   }
@@ -81,7 +80,7 @@ final class Order implements Invariant {
       return true;
     }
     if (other.paused()) {
-      return moment.truth().selects(other, node);
+      return moment.state().selects(other, node);
     }
     return !other.disabled()
         && held(moment, other, subject, node)
@@ -95,8 +94,8 @@ final class Order implements Invariant {
 
   private static Optional<String> holds(
       Moment moment, NodeWrightView other, NodeWrightView subject, Node node) {
-    Truth truth = moment.truth();
-    boolean selects = truth.selects(other, node);
+    ClusterState state = moment.state();
+    boolean selects = state.selects(other, node);
     if (!moment.knewLatest("NodeWright", other.name())
         || !moment.knewLatest("NodeWright", subject.name())) {
       return Optional.empty();
@@ -120,7 +119,7 @@ final class Order implements Invariant {
     boolean barrier =
         other.spec().sequencing() == Sequencing.ALL
             && other.spec().priority() < subject.spec().priority();
-    return moment.truth().selected(other).stream()
+    return moment.state().selected(other).stream()
         .map(each -> each.getMetadata().getName())
         .filter(name -> barrier || name.equals(node.getMetadata().getName()));
   }

@@ -6,10 +6,10 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.api.value.Absent;
 import io.nodewright.simulation.operator.Writer;
-import io.nodewright.simulation.people.Gates;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Specs;
+import io.nodewright.simulation.user.Gates;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,15 +34,15 @@ final class OthersKeys implements Invariant {
         || !(change.after() instanceof Node after)) {
       return;
     }
-    findings.judged(id());
-    judge(
+    findings.checked(id());
+    check(
         moment,
         nodeWright.get(),
         Absent.map(before.getMetadata().getAnnotations()),
         Absent.map(after.getMetadata().getAnnotations()),
         change.name(),
         findings);
-    judge(
+    check(
         moment,
         nodeWright.get(),
         Absent.map(before.getMetadata().getLabels()),
@@ -55,7 +55,7 @@ final class OthersKeys implements Invariant {
     }
   }
 
-  /// The cordon is ours to set, who may lift it is LX14; so are the gates, which V-taint judges.
+  /// The cordon is ours to set, who may lift it is LX14; so are the gates, which V-taint checks.
   private static @Nullable NodeSpec ofOthers(Node node) {
     if (node.getSpec() == null) {
       return null;
@@ -67,7 +67,7 @@ final class OthersKeys implements Invariant {
     return spec;
   }
 
-  /// Keys that belong to the node and to no NodeWright (05 §13).
+  /// Keys that belong to the node and to no NodeWright.
   private static boolean shared(String key) {
     return key.equals(Keys.RUNTIME_REQUIRED_CORDON)
         || key.equals(Keys.OWN_TAINT)
@@ -76,7 +76,7 @@ final class OthersKeys implements Invariant {
         || key.equals(Keys.autoTaint(Gates.CONFIGURED.getKey()));
   }
 
-  private void judge(
+  private void check(
       Moment moment,
       String nodeWright,
       Map<String, String> before,

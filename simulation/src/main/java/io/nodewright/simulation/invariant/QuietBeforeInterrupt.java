@@ -32,21 +32,21 @@ final class QuietBeforeInterrupt implements Invariant {
       return;
     }
     String name = job.key().node();
-    Node node = moment.truth().nodes().get(name);
-    NodeWrightView nodeWright = moment.truth().nodeWrights().get(job.key().nodeWright());
+    Node node = moment.state().nodes().get(name);
+    NodeWrightView nodeWright = moment.state().nodeWrights().get(job.key().nodeWright());
     if (node == null
         || nodeWright == null
         || !moment.knewLatest("Node", name)
         || !moment.knewLatest("NodeWright", nodeWright.name())) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     if (!UncordonAlone.cordoned(node)) {
       findings.violated(
           id(), moment.at(), "%s begins on %s without a cordon".formatted(job.name(), name));
     }
     Instant seen = moment.decidedAt().minus(moment.lag());
-    for (Pod pod : moment.truth().server().list(Kind.POD)) {
+    for (Pod pod : moment.state().server().list(Kind.POD)) {
       boolean shown = there.getOrDefault(pod.getMetadata().getUid(), Instant.MAX).isBefore(seen);
       if (name.equals(pod.getSpec().getNodeName())
           && shown

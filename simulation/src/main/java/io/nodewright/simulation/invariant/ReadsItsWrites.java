@@ -4,9 +4,9 @@ import io.nodewright.engine.Decision;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.snapshot.NodeView;
-import io.nodewright.simulation.scenario.Deed;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.time.Instant;
@@ -14,8 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/// LW2, read your writes: no pass decides on a version of a node that is older than its process's
-/// last write to it, answered or not. Judged where one process is all that there is.
+/// LW2, read your writes: no reconcile decides on a version of a node that is older than its
+/// process's last write to it, answered or not. Checked where one process is all that there is.
 final class ReadsItsWrites implements Invariant {
 
   private final boolean oneProcess;
@@ -53,18 +53,18 @@ final class ReadsItsWrites implements Invariant {
     for (NodeActions list : decision.nodes()) {
       for (Action action : list.actions()) {
         if (action instanceof Action.PatchNode patch) {
-          judge(at, patch.seen(), findings);
+          check(at, patch.seen(), findings);
         }
       }
     }
   }
 
-  private void judge(Instant at, NodeView seen, Findings findings) {
+  private void check(Instant at, NodeView seen, Findings findings) {
     Write last = lastWrites.get(seen.name());
     if (last == null || !last.uid.equals(seen.uid())) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     if (Long.parseLong(seen.resourceVersion()) < last.version) {
       findings.violated(
           id(),
@@ -75,8 +75,8 @@ final class ReadsItsWrites implements Invariant {
   }
 
   private static boolean changesProcess(Disturbance disturbance) {
-    return disturbance instanceof Disturbance.Act(int _, var _, Deed deed)
-        && (deed instanceof Deed.KillOperator || deed instanceof Deed.TakeOver);
+    return disturbance instanceof Disturbance.Act(int _, var _, UserAction action)
+        && (action instanceof UserAction.KillOperator || action instanceof UserAction.TakeOver);
   }
 
   private record Write(String uid, long version, String who) {}

@@ -30,34 +30,34 @@ final class ReadyMeansDone implements Invariant {
         || !(change.after() instanceof NodeWright after)) {
       return;
     }
-    Truth truth = moment.truth();
-    NodeWrightView old = truth.views().nodeWright(before);
-    NodeWrightView view = truth.views().nodeWright(after);
+    ClusterState state = moment.state();
+    NodeWrightView old = state.views().nodeWright(before);
+    NodeWrightView view = state.views().nodeWright(after);
     if (!((ready(view) && !ready(old)) || (observed(view) && !observed(old)))) {
       return;
     }
-    for (Node node : truth.nodes().values()) {
-      if (truth.selects(view, node) && moment.knewLatest("Node", node.getMetadata().getName())) {
+    for (Node node : state.nodes().values()) {
+      if (state.selects(view, node) && moment.knewLatest("Node", node.getMetadata().getName())) {
         hosts
             .apply(node.getMetadata().getName())
-            .ifPresent(host -> judge(moment, view, node, host, findings));
+            .ifPresent(host -> check(moment, view, node, host, findings));
       }
     }
   }
 
-  private void judge(Moment moment, NodeWrightView view, Node node, Host host, Findings findings) {
-    findings.judged(id());
+  private void check(Moment moment, NodeWrightView view, Node node, Host host, Findings findings) {
+    findings.checked(id());
     for (PackageSpec spec : view.spec().packages().values()) {
       Host.Installed found = host.installed().get(new Host.Installation(view.name(), spec.name()));
-      // A reset forgets a package without removing it, so an uninstall is judged by the record.
+      // A reset forgets a package without removing it, so an uninstall is checked by the record.
       boolean done =
-          Truth.uninstallRequested(view, spec)
-              ? !moment.truth().entries(node, view.name()).containsKey(spec.ref())
+          ClusterState.uninstallRequested(view, spec)
+              ? !moment.state().entries(node, view.name()).containsKey(spec.ref())
               : found != null
                   && found.version().equals(spec.ref().version())
                   && found.configured().equals(spec.ref().version())
                   && (found.config().equals(spec.configMap())
-                      || configUnknown(moment.truth(), view, spec, node));
+                      || configUnknown(moment.state(), view, spec, node));
       if (!done) {
         findings.violated(
             id(),
@@ -75,8 +75,9 @@ final class ReadyMeansDone implements Invariant {
   }
 
   /// Whether the operator cannot know the host's config, because a person wrote the record.
-  static boolean configUnknown(Truth truth, NodeWrightView view, PackageSpec spec, Node node) {
-    return truth.vouched(view.name(), spec.ref(), node.getMetadata().getName());
+  static boolean configUnknown(
+      ClusterState state, NodeWrightView view, PackageSpec spec, Node node) {
+    return state.vouched(view.name(), spec.ref(), node.getMetadata().getName());
   }
 
   private static boolean ready(NodeWrightView view) {

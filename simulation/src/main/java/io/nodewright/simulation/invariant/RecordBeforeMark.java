@@ -34,7 +34,7 @@ final class RecordBeforeMark implements Invariant {
     }
     Optional<JobFacts> job =
         moment
-            .truth()
+            .state()
             .views()
             .job(after)
             .filter(facts -> facts.phase() instanceof JobPhase.Complete);
@@ -42,12 +42,12 @@ final class RecordBeforeMark implements Invariant {
       return;
     }
     JobKey key = job.get().key();
-    Node node = moment.truth().nodes().get(key.node());
+    Node node = moment.state().nodes().get(key.node());
     if (node == null || !moment.knewLatest("Node", key.node())) {
       return;
     }
-    findings.judged(id());
-    PackageRecord entry = moment.truth().entries(node, key.nodeWright()).get(key.ref());
+    findings.checked(id());
+    PackageRecord entry = moment.state().entries(node, key.nodeWright()).get(key.ref());
     if (entry != null && entry.stage() == key.stage() && entry.state().open()) {
       findings.violated(
           id(),

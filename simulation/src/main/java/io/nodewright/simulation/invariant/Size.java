@@ -24,7 +24,7 @@ final class Size implements Invariant {
       return;
     }
     if (change.kind() == Kind.NODE && change.after() instanceof Node node) {
-      findings.judged(id());
+      findings.checked(id());
       int size =
           Absent.map(node.getMetadata().getAnnotations()).entrySet().stream()
               .mapToInt(each -> each.getKey().length() + each.getValue().length())
@@ -36,7 +36,7 @@ final class Size implements Invariant {
     } else if (change.kind() == Kind.NODEWRIGHT
         && change.after() instanceof NodeWright nodeWright
         && nodeWright.getStatus() != null) {
-      findings.judged(id());
+      findings.checked(id());
       int longest =
           Absent.list(nodeWright.getStatus().conditions()).stream()
               .mapToInt(each -> Absent.text(each.getMessage()).length())

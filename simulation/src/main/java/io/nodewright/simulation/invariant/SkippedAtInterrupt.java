@@ -14,11 +14,11 @@ final class SkippedAtInterrupt implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    for (EntryChange entry : EntryChange.of(moment.truth(), change)) {
+    for (EntryChange entry : EntryChange.of(moment.state(), change)) {
       if (entry.removed() || entry.after().getFirst().state() != StageState.SKIPPED) {
         continue;
       }
-      findings.judged(id());
+      findings.checked(id());
       if (entry.after().getFirst().stage() != Stage.INTERRUPT) {
         findings.violated(id(), moment.at(), entry.toString());
       }

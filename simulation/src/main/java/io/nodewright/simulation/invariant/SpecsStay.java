@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /// V-spec: what people write is theirs. An operator never changes a NodeWright's spec, its labels
-/// or its generation, no annotation but its own, and nothing at all of a policy (01 §2).
+/// or its generation, no annotation but its own, and nothing at all of a policy.
 final class SpecsStay implements Invariant {
 
   @Override
@@ -29,7 +29,7 @@ final class SpecsStay implements Invariant {
     }
     if (change.before() instanceof NodeWright before
         && change.after() instanceof NodeWright after) {
-      findings.judged(id());
+      findings.checked(id());
       boolean same =
           Objects.equals(before.getSpec(), after.getSpec())
               && Objects.equals(

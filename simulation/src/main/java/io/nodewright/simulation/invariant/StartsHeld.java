@@ -5,7 +5,7 @@ import java.util.List;
 
 /// LX9: no stage begins while paused, disabled, ignored, or with the record unreadable. What sends
 /// an entry back (a config change, a cancel) is no beginning, and neither is what a complete
-/// uninstall is recorded as where an interrupt follows (02 §4.8, row 6): that begins with its Job.
+/// uninstall is recorded as where an interrupt follows: that begins with its Job.
 final class StartsHeld implements Invariant {
 
   @Override
@@ -15,11 +15,11 @@ final class StartsHeld implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    for (EntryChange entry : EntryChange.of(moment.truth(), change)) {
+    for (EntryChange entry : EntryChange.of(moment.state(), change)) {
       if (!entry.starts() || entry.sentBack()) {
         continue;
       }
-      findings.judged(id());
+      findings.checked(id());
       for (Fact fact :
           List.of(
               Fact.paused(entry.nodeWright()),

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /// V-stop: a compartment stops only where its policy says so; a stopped one admits nobody and stays
 /// stopped until a person acts: by a reset, by another version of a package where that resets, by
-/// another policy, or by finishing what is left (05 §7.3, §9); and while one is stopped, the
-/// condition names it and how to go on.
+/// another policy, or by finishing what is left; and while one is stopped, the condition names it
+/// and how to go on.
 final class StopsStay implements Invariant {
 
   private static final String CONDITION = "RolloutStopped";
@@ -46,8 +46,8 @@ final class StopsStay implements Invariant {
     SortedSet<String> old = stopped(before.getStatus());
     SortedSet<String> now = stopped(after.getStatus());
     if (Moment.byOperator(change) && !(old.isEmpty() && now.isEmpty())) {
-      findings.judged(id());
-      judge(moment, before, after, old, now, findings);
+      findings.checked(id());
+      check(moment, before, after, old, now, findings);
     }
     String uid = after.getMetadata().getUid();
     stops.keySet().removeIf(key -> key.startsWith(uid) && !now.contains(compartment(key)));
@@ -58,7 +58,7 @@ final class StopsStay implements Invariant {
     }
   }
 
-  private void judge(
+  private void check(
       Moment moment,
       NodeWright before,
       NodeWright after,
@@ -66,8 +66,8 @@ final class StopsStay implements Invariant {
       SortedSet<String> now,
       Findings findings) {
     String name = after.getMetadata().getName();
-    CompartmentsAtHand compartments = new CompartmentsAtHand(moment.truth(), after, before);
-    // No stop holds a deletion up (05 §7.3), so that none has to be remembered there.
+    ExpectedCompartments compartments = new ExpectedCompartments(moment.state(), after, before);
+    // No stop holds a deletion up, so that none has to be remembered there.
     boolean deleted = after.getMetadata().getDeletionTimestamp() != null;
     boolean sure =
         !compartments.unknown()
@@ -132,7 +132,7 @@ final class StopsStay implements Invariant {
   }
 
   private boolean mayGoOn(
-      Moment moment, CompartmentsAtHand compartments, String compartment, NodeWright after) {
+      Moment moment, ExpectedCompartments compartments, String compartment, NodeWright after) {
     Stop stop = stops.get(after.getMetadata().getUid() + " " + compartment);
     if (stop == null
         || !stop.policy.equals(Absent.text(after.getSpec().deploymentPolicy()))
@@ -152,7 +152,7 @@ final class StopsStay implements Invariant {
     String policy = Absent.text(of.getSpec().deploymentPolicy());
     return policy.isEmpty()
         || moment
-            .truth()
+            .state()
             .server()
             .get(Kind.DEPLOYMENT_POLICY, policy)
             .map(DeploymentPolicy::getSpec)

@@ -7,7 +7,7 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.List;
 
-/// R9: no stage begins on a node with a taint that the NodeWright does not tolerate (05 §3.3).
+/// R9: no stage begins on a node with a taint that the NodeWright does not tolerate.
 final class TaintsHold implements Invariant {
 
   @Override
@@ -17,17 +17,17 @@ final class TaintsHold implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    for (EntryChange entry : EntryChange.of(moment.truth(), change)) {
+    for (EntryChange entry : EntryChange.of(moment.state(), change)) {
       boolean sentBack =
           !entry.created()
               && !entry.removed()
               && !entry.after().getFirst().stage().after(entry.before().getFirst().stage());
       if (!entry.starts()
           || sentBack
-          || moment.truth().since(Fact.tainted(entry.nodeName())).isEmpty()) {
+          || moment.state().since(Fact.tainted(entry.nodeName())).isEmpty()) {
         continue;
       }
-      findings.judged(id());
+      findings.checked(id());
       if (moment.known(Fact.tainted(entry.nodeName()))
           && moment.knewLatest("NodeWright", entry.nodeWright())
           && !tolerates(moment, entry.nodeWright())) {
@@ -40,7 +40,7 @@ final class TaintsHold implements Invariant {
   private static boolean tolerates(Moment moment, String nodeWright) {
     List<Toleration> all =
         moment
-            .truth()
+            .state()
             .server()
             .get(Kind.NODEWRIGHT, nodeWright)
             .map(NodeWright::getSpec)

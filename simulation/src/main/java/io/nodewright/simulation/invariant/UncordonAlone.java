@@ -27,7 +27,7 @@ final class UncordonAlone implements Invariant {
         || cordoned(after)) {
       return;
     }
-    findings.judged(id());
+    findings.checked(id());
     String own = Writer.nodeWright(change.who()).map(Keys::cordon).orElse("");
     if (!Absent.map(before.getMetadata().getAnnotations()).containsKey(own)) {
       findings.violated(
@@ -43,7 +43,7 @@ final class UncordonAlone implements Invariant {
     }
   }
 
-  /// Whether a node with those annotations is kept cordoned by a NodeWright (04 §4.3).
+  /// Whether a node with those annotations is kept cordoned by a NodeWright.
   static boolean held(Map<String, String> annotations) {
     return annotations.keySet().stream()
         .anyMatch(

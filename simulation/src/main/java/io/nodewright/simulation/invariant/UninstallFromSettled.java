@@ -14,14 +14,14 @@ final class UninstallFromSettled implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    for (EntryChange entry : EntryChange.of(moment.truth(), change)) {
+    for (EntryChange entry : EntryChange.of(moment.state(), change)) {
       if (entry.created()
           || entry.removed()
           || entry.after().getFirst().stage() != Stage.UNINSTALL
           || entry.before().getFirst().stage() == Stage.UNINSTALL) {
         continue;
       }
-      findings.judged(id());
+      findings.checked(id());
       if (entry.before().getFirst().state() == StageState.IN_PROGRESS) {
         findings.violated(id(), moment.at(), entry + ": its stage was in progress");
       }

@@ -18,20 +18,20 @@ final class UninstallInterruptEnds implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    for (EntryChange entry : EntryChange.of(moment.truth(), change)) {
+    for (EntryChange entry : EntryChange.of(moment.state(), change)) {
       if (entry.created()
           || entry.before().getFirst().stage() != Stage.UNINSTALL_INTERRUPT
           || (!entry.removed() && entry.after().getFirst().stage() == Stage.UNINSTALL_INTERRUPT)) {
         continue;
       }
-      NodeWrightView view = moment.truth().nodeWrights().get(entry.nodeWright());
+      NodeWrightView view = moment.state().nodeWrights().get(entry.nodeWright());
       PackageSpec spec = view == null ? null : view.spec().packages().get(entry.ref().name());
       boolean asks =
           spec != null
               && spec.ref().equals(entry.ref())
               && spec.interrupt() instanceof Interrupt.Of
               && moment.knewLatest("NodeWright", entry.nodeWright());
-      findings.judged(id());
+      findings.checked(id());
       if (asks && entry.before().getFirst().state() != StageState.COMPLETE) {
         findings.violated(id(), moment.at(), entry.toString());
       }

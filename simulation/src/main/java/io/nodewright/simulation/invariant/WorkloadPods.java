@@ -6,8 +6,8 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.controller.Workload;
 import java.util.Map;
 
-/// What the contract says of a Pod of a workload (04 §5, §6.1), read from the Pod itself and told
-/// apart from the engine's own reading of it.
+/// How a drain must treat a workload Pod, read from the Pod itself and told apart from the engine's
+/// own reading of it.
 final class WorkloadPods {
 
   private WorkloadPods() {}

@@ -15,27 +15,27 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What the engine sees and says when one protection of drains and interrupts is left out.
+/// Mutants of drains and interrupts.
 final class DrainMutations {
 
-  private final Protections protections;
+  private final Safeguards safeguards;
 
-  DrainMutations(Protections protections) {
-    this.protections = protections;
+  DrainMutations(Safeguards safeguards) {
+    this.safeguards = safeguards;
   }
 
   FleetSnapshot seen(FleetSnapshot seen) {
     FleetSnapshot spoilt = seen;
-    if (!protections.on(Protection.CORDON_BEFORE_DRAIN)) {
+    if (!safeguards.on(Safeguard.CORDON_BEFORE_DRAIN)) {
       spoilt = withNodes(spoilt, asIfCordoned(spoilt.nodes()));
     }
-    if (!protections.on(Protection.TERMINATING_PODS)) {
+    if (!safeguards.on(Safeguard.TERMINATING_PODS)) {
       spoilt = withPods(spoilt, withoutTerminating(spoilt.pods()));
     }
-    if (!protections.on(Protection.RESTART_ALLOWANCE)) {
+    if (!safeguards.on(Safeguard.RESTART_ALLOWANCE)) {
       spoilt = withJobs(spoilt, withoutAllowance(spoilt.jobs()));
     }
-    if (!protections.on(Protection.LOST_PODS)) {
+    if (!safeguards.on(Safeguard.LOST_PODS)) {
       spoilt = withJobs(spoilt, withoutLost(spoilt.jobs()));
     }
     return spoilt;
@@ -54,7 +54,7 @@ final class DrainMutations {
   }
 
   Decision decision(Decision decision) {
-    return protections.on(Protection.CORDON_KEPT_AT_RESET)
+    return safeguards.on(Safeguard.CORDON_KEPT_AT_RESET)
         ? decision
         : Mutations.with(
             decision,

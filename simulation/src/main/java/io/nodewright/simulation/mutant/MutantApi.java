@@ -25,18 +25,19 @@ import tools.jackson.databind.json.JsonMapper;
 /// Undoes a safeguard of the controller by altering its requests or their responses.
 final class MutantApi implements KubeApi {
   private final KubeApi api;
-  private final Protections protections;
+  private final Safeguards safeguards;
   private final Set<Ref<?>> failedWrites = new HashSet<>();
-  private final Map<String, HasMetadata> firstResponses = new HashMap<>(); private int jobs;
+  private final Map<String, HasMetadata> firstResponses = new HashMap<>();
+  private int jobs;
 
-  MutantApi(KubeApi api, Protections protections) {
+  MutantApi(KubeApi api, Safeguards safeguards) {
     this.api = api;
-    this.protections = protections;
+    this.safeguards = safeguards;
   }
 
   @Override
   public <T extends HasMetadata> Optional<T> get(Ref<T> ref) {
-    if (failedWrites.remove(ref) && off(Protection.REREAD_AFTER_FAILURE)) {
+    if (failedWrites.remove(ref) && off(Safeguard.REREAD_AFTER_FAILURE)) {
       throw new KubernetesClientException("the controller skips a forbidden read", 403, null);
     }
     return api.get(ref);
@@ -45,15 +46,15 @@ final class MutantApi implements KubeApi {
   @Override
   public <T extends HasMetadata> List<T> list(Query<T> query) {
     boolean skipped =
-        (off(Protection.FIRST_LOOK) && query.type() == Job.class)
-            || (off(Protection.LEFT_PODS)
+        (off(Safeguard.INITIAL_SYNC) && query.type() == Job.class)
+            || (off(Safeguard.LEFT_PODS)
                 && query.labels().matchLabels().containsKey(LeftPods.JOB_UID));
     return skipped ? List.of() : api.list(query);
   }
 
   @Override
   public <T extends HasMetadata> T create(T object) {
-    if (object instanceof Job && off(Protection.JOB_NAMES)) {
+    if (object instanceof Job && off(Safeguard.JOB_NAMES)) {
       String name = object.getMetadata().getName();
       object.getMetadata().setName(name.substring(0, Math.min(name.length(), 55)) + "-" + jobs++);
     }
@@ -63,15 +64,17 @@ final class MutantApi implements KubeApi {
   @Override
   public <T extends HasMetadata> T patch(Ref<T> ref, PatchType type, String body) {
     boolean node = ref.type() == Node.class;
-    
+
     try {
       T patched = api.patch(ref, type, type == PatchType.JSON ? withoutTests(ref, body) : body);
-      if (node && off(Protection.READ_YOUR_WRITES)) {
-// The cache ignores a response that is no newer than what it has.
-return ref.type().cast(firstResponses.computeIfAbsent(ref.name(), _ -> patched)); } return patched;
+      if (node && off(Safeguard.READ_YOUR_WRITES)) {
+        // The cache ignores a response that is no newer than what it has.
+        return ref.type().cast(firstResponses.computeIfAbsent(ref.name(), _ -> patched));
+      }
+      return patched;
     } catch (KubernetesClientException e) {
       failedWrites.add(ref);
-      if (node && off(Protection.LIST_ENDS_AT_FAILURE)) {
+      if (node && off(Safeguard.LIST_ENDS_AT_FAILURE)) {
         return api.get(ref).orElseThrow(() -> e);
       }
       throw e;
@@ -80,10 +83,10 @@ return ref.type().cast(firstResponses.computeIfAbsent(ref.name(), _ -> patched))
 
   @Override
   public <T extends HasMetadata> Optional<T> delete(Ref<T> ref, DeleteOptions options) {
-    if (ref.type() == Job.class && off(Protection.JOB_UID)) {
+    if (ref.type() == Job.class && off(Safeguard.JOB_UID)) {
       options.setPreconditions(null);
     }
-    if (off(Protection.FOREGROUND_DELETION)) {
+    if (off(Safeguard.FOREGROUND_DELETION)) {
       options.setPropagationPolicy(null);
     }
     return api.delete(ref, options);
@@ -115,14 +118,14 @@ return ref.type().cast(firstResponses.computeIfAbsent(ref.name(), _ -> patched))
 
   private boolean dropsTest(Ref<?> ref, String path) {
     if (ref.type() == Node.class) {
-      return off(path.equals("/metadata/uid") ? Protection.NODE_UID : Protection.NODE_PRECONDITION);
+      return off(path.equals("/metadata/uid") ? Safeguard.NODE_UID : Safeguard.NODE_PRECONDITION);
     }
     return ref.type() == NodeWright.class
         && path.equals("/metadata/resourceVersion")
-        && off(Protection.STATUS_VERSION);
+        && off(Safeguard.STATUS_VERSION);
   }
 
-  private boolean off(Protection protection) {
-    return !protections.on(protection);
+  private boolean off(Safeguard safeguard) {
+    return !safeguards.on(safeguard);
   }
 }

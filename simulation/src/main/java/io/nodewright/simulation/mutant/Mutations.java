@@ -18,57 +18,56 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Decisions of the engine, as they are or spoilt by what one protection holds. The engine itself
-/// has no such switch.
+/// Wraps the engine, altering its snapshots or decisions to undo a safeguard.
 final class Mutations {
 
   private final Engine engine = new Engine();
 
   private final DrainMutations drains;
   private final RolloutMutations rollouts;
-  private final Protections protections;
+  private final Safeguards safeguards;
 
-  Mutations(Protections protections) {
-    this.protections = protections;
-    this.drains = new DrainMutations(protections);
-    this.rollouts = new RolloutMutations(protections);
+  Mutations(Safeguards safeguards) {
+    this.safeguards = safeguards;
+    this.drains = new DrainMutations(safeguards);
+    this.rollouts = new RolloutMutations(safeguards);
   }
 
   Decision decide(FleetSnapshot all, String nodeWright, Instant now, PlanMemory memory) {
     FleetSnapshot seen = rollouts.seen(drains.seen(all), nodeWright);
-    if (!protections.on(Protection.SLOT_KEPT)) {
+    if (!safeguards.on(Safeguard.SLOT_KEPT)) {
       seen = GuaranteeMutations.freeingSlots(seen);
     }
     Decision decision = drains.decision(engine.decide(seen, nodeWright, now, memory));
-    if (!protections.on(Protection.MEMBERSHIP_BEFORE_WORK)) {
+    if (!safeguards.on(Safeguard.MEMBERSHIP_BEFORE_WORK)) {
       decision = withoutWaitingForMembership(seen, decision, now);
     }
-    if (!protections.on(Protection.READY_AFTER_CONFIG)) {
+    if (!safeguards.on(Safeguard.READY_AFTER_CONFIG)) {
       decision = GuaranteeMutations.readyByRecords(decision);
     }
-    if (!protections.on(Protection.CONFIG_GATE)) {
+    if (!safeguards.on(Safeguard.CONFIG_GATE)) {
       decision = withConfigAtOnce(seen, decision);
     }
-    if (!protections.on(Protection.FINALIZER_LAST)) {
+    if (!safeguards.on(Safeguard.FINALIZER_LAST)) {
       decision = withFinalizerAtOnce(seen, decision);
     }
-    if (!protections.on(Protection.STATUS_SKIPPED_WHEN_EQUAL)) {
+    if (!safeguards.on(Safeguard.STATUS_SKIPPED_WHEN_EQUAL)) {
       decision = withStatusAlways(seen, decision);
     }
-    if (!protections.on(Protection.CONFIRMED_ABSENCE)) {
+    if (!safeguards.on(Safeguard.CONFIRMED_ABSENCE)) {
       decision =
           without(
               decision,
               action ->
                   action instanceof Action.ConfirmGone || action instanceof Action.ConfirmPods);
     }
-    if (!protections.on(Protection.CONFIRMED_NODE)) {
+    if (!safeguards.on(Safeguard.CONFIRMED_NODE)) {
       decision = without(decision, action -> action instanceof Action.ConfirmNode);
     }
-    if (!protections.on(Protection.RECORD_BEFORE_MARKER)) {
+    if (!safeguards.on(Safeguard.RECORD_BEFORE_MARKER)) {
       decision = withFirst(decision, action -> action instanceof Action.MarkJobProcessed);
     }
-    if (!protections.on(Protection.ENTRY_BEFORE_JOB)) {
+    if (!safeguards.on(Safeguard.ENTRY_BEFORE_JOB)) {
       decision =
           withFirst(
               decision,
@@ -79,8 +78,8 @@ final class Mutations {
     return decision;
   }
 
-  /// The stages that the next pass would start, started now: as if the membership that this pass
-  /// only asks for were stored.
+  /// The stages that the next reconcile would start, started now: as if the membership that this
+  /// reconcile only asks for were stored.
   private Decision withoutWaitingForMembership(FleetSnapshot seen, Decision decision, Instant now) {
     for (Action action : decision.own()) {
       if (action instanceof Action.WriteStatus write) {
@@ -157,7 +156,7 @@ final class Mutations {
         : with(decision, decision.nodes(), List.of(new Action.RemoveFinalizer(view)));
   }
 
-  /// The status is written by each pass, as if nobody compared it with the stored one.
+  /// The status is written by each reconcile, as if nobody compared it with the stored one.
   private static Decision withStatusAlways(FleetSnapshot seen, Decision decision) {
     NodeWrightView view = seen.nodeWrights().get(decision.nodeWright());
     if (view == null

@@ -17,31 +17,31 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// What the engine sees when one protection of rollouts and gates is left out.
+/// Mutants of batches, ordering and the runtime-required taint.
 final class RolloutMutations {
 
-  private final Protections protections;
+  private final Safeguards safeguards;
 
-  RolloutMutations(Protections protections) {
-    this.protections = protections;
+  RolloutMutations(Safeguards safeguards) {
+    this.safeguards = safeguards;
   }
 
   FleetSnapshot seen(FleetSnapshot seen, String subject) {
     FleetSnapshot spoilt = seen;
-    if (!protections.on(Protection.GATED_FIRST)) {
+    if (!safeguards.on(Safeguard.GATED_FIRST)) {
       spoilt = Mutations.with(seen, withoutNews(seen.nodes()), seen.nodeWrights());
     }
     boolean others =
-        protections.on(Protection.ORDER)
-            && protections.on(Protection.BARRIER)
-            && protections.on(Protection.GATE_OF_ALL);
+        safeguards.on(Safeguard.ORDER)
+            && safeguards.on(Safeguard.BARRIER)
+            && safeguards.on(Safeguard.GATE_OF_ALL);
     if (!others) {
       return with(spoilt, name -> !name.equals(subject), this::ofOther);
     }
     boolean batches =
-        protections.on(Protection.PINNED_ORDER)
-            && protections.on(Protection.STOPS)
-            && protections.on(Protection.BATCH_SIZE);
+        safeguards.on(Safeguard.PINNED_ORDER)
+            && safeguards.on(Safeguard.STOPS)
+            && safeguards.on(Safeguard.BATCH_SIZE);
     return batches ? spoilt : with(spoilt, subject::equals, this::ofSubject);
   }
 
@@ -78,11 +78,11 @@ final class RolloutMutations {
   }
 
   private NodeWrightView ofOther(NodeWrightView view) {
-    if (!protections.on(Protection.ORDER)) {
+    if (!safeguards.on(Safeguard.ORDER)) {
       return copy(view, true, view.spec(), view.status());
     }
     NodeWrightSpec spec =
-        protections.on(Protection.BARRIER)
+        safeguards.on(Safeguard.BARRIER)
             ? copy(
                 view.spec(),
                 view.spec().budget(),
@@ -99,7 +99,7 @@ final class RolloutMutations {
   }
 
   private NodeWrightView ofSubject(NodeWrightView view) {
-    if (!protections.on(Protection.PINNED_ORDER)) {
+    if (!safeguards.on(Safeguard.PINNED_ORDER)) {
       return copy(
           view,
           view.disabled(),
@@ -110,7 +110,7 @@ final class RolloutMutations {
               view.status().compartments(),
               view.status().conditions()));
     }
-    if (!protections.on(Protection.STOPS)) {
+    if (!safeguards.on(Safeguard.STOPS)) {
       SortedMap<String, CompartmentStatus> goingOn = new TreeMap<>();
       view.status().compartments().forEach((name, each) -> goingOn.put(name, goingOn(each)));
       return copy(

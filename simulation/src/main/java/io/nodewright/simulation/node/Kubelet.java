@@ -18,7 +18,7 @@ import io.nodewright.simulation.server.Deletion;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
 import io.nodewright.simulation.server.Part;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ public final class Kubelet {
   private final Machine machine;
   private final ApiServer server;
   private final ApiClient client;
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final FaultPlan faults;
   private final FaultCounts counts;
   private final NodeLeases leases;
@@ -53,18 +53,18 @@ public final class Kubelet {
   Kubelet(
       Machine machine,
       ApiServer server,
-      Agenda agenda,
+      EventQueue queue,
       FaultPlan faults,
       FaultCounts counts,
       NodeLeases leases) {
     this.machine = machine;
     this.server = server;
     this.client = server.as("kubelet/" + machine.name());
-    this.agenda = agenda;
+    this.queue = queue;
     this.faults = faults;
     this.counts = counts;
     this.leases = leases;
-    this.nodeStatus = new NodeStatusReport(machine, client, agenda);
+    this.nodeStatus = new NodeStatusReport(machine, client, queue);
     server.subscribe(Kind.POD, this::podChanged);
   }
 
@@ -265,12 +265,12 @@ public final class Kubelet {
     return node.isPresent() && Taints.untolerated(node.get(), pod);
   }
 
-  Agenda.Entry after(Duration wait, String what, Runnable act) {
-    return agenda.after(wait.isNegative() ? Duration.ZERO : wait, what, act);
+  EventQueue.Entry after(Duration wait, String what, Runnable act) {
+    return queue.after(wait.isNegative() ? Duration.ZERO : wait, what, act);
   }
 
   Instant now() {
-    return agenda.now();
+    return queue.now();
   }
 
   String node() {

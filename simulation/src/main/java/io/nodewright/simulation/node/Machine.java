@@ -5,7 +5,7 @@ import io.nodewright.simulation.controller.NodeLeases;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.server.ApiServer;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -20,7 +20,7 @@ public final class Machine {
   private final Node template;
   private final Host host = new Host();
   private final Kubelet kubelet;
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final Instant since;
   private int boots;
   private boolean on;
@@ -33,14 +33,14 @@ public final class Machine {
   public Machine(
       Node template,
       ApiServer server,
-      Agenda agenda,
+      EventQueue queue,
       FaultPlan faults,
       FaultCounts counts,
       NodeLeases leases) {
     this.template = template;
-    this.agenda = agenda;
-    this.since = agenda.now();
-    this.kubelet = new Kubelet(this, server, agenda, faults, counts, leases);
+    this.queue = queue;
+    this.since = queue.now();
+    this.kubelet = new Kubelet(this, server, queue, faults, counts, leases);
   }
 
   /// The node's name.
@@ -105,7 +105,7 @@ public final class Machine {
   /// @param down how long it is off
   public void reboot(Duration down) {
     powerOff();
-    agenda.after(down, "boot", this::powerOn);
+    queue.after(down, "boot", this::powerOn);
   }
 
   /// The same, for as long as a machine usually needs.

@@ -10,7 +10,7 @@ import io.nodewright.api.value.Times;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Part;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,20 +26,20 @@ final class NodeStatusReport {
 
   private final Machine machine;
   private final ApiClient client;
-  private final Agenda agenda;
-  private Agenda.Entry next = Agenda.Entry.NONE;
+  private final EventQueue queue;
+  private EventQueue.Entry next = EventQueue.Entry.NONE;
 
-  NodeStatusReport(Machine machine, ApiClient client, Agenda agenda) {
+  NodeStatusReport(Machine machine, ApiClient client, EventQueue queue) {
     this.machine = machine;
     this.client = client;
-    this.agenda = agenda;
+    this.queue = queue;
   }
 
   void start(Duration after) {
     if (after.isZero()) {
       begin();
     } else {
-      next = agenda.after(after, "node status", this::begin);
+      next = queue.after(after, "node status", this::begin);
     }
   }
 
@@ -52,7 +52,7 @@ final class NodeStatusReport {
     if (client.get(Kind.NODE, machine.name()).isPresent()) {
       client.edit(Kind.NODE, machine.name(), Part.STATUS, this::fresh);
     }
-    next = agenda.after(PERIOD, "node status", this::write);
+    next = queue.after(PERIOD, "node status", this::write);
   }
 
   private void begin() {
@@ -88,7 +88,7 @@ final class NodeStatusReport {
   }
 
   private NodeCondition ready(List<NodeCondition> before) {
-    Instant now = agenda.now();
+    Instant now = queue.now();
     String since =
         before.stream()
             .filter(each -> "Ready".equals(each.getType()) && "True".equals(each.getStatus()))

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.simulation.fault.StepFacts;
 import io.nodewright.simulation.fault.StepFate;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 
 /// The containers of one Pod, one after another: volumes first, then each is pulled, made, run, and
@@ -29,7 +29,7 @@ final class PodRun {
   private final PodSteps steps;
   private final PodReport report;
   private final Runnable over;
-  private Agenda.Entry timer = Agenda.Entry.NONE;
+  private EventQueue.Entry timer = EventQueue.Entry.NONE;
   private Duration mountRetry = FIRST_MOUNT_RETRY;
   private int pullMisses;
   private int failures;
@@ -122,7 +122,7 @@ final class PodRun {
     }
   }
 
-  /// The agent runs an interrupt once for its resource id (04 §10, §11).
+  /// The agent runs an interrupt once for its resource id.
   private void interrupt(int index, StepFacts step, PodSteps.Asked asked) {
     if (kubelet.host().interrupted(asked.id(), kubelet.bootId())) {
       timer = kubelet.after(MAIN_TAKES, ENDS, () -> interrupted(index, step, asked));

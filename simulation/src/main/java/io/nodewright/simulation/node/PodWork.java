@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.nodewright.api.value.Absent;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.fault.PodFate;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,8 +23,8 @@ final class PodWork {
   private final PodSteps steps;
   private final PodReport report;
   private final PodRun run;
-  private Agenda.Entry timer = Agenda.Entry.NONE;
-  private Agenda.Entry deadline = Agenda.Entry.NONE;
+  private EventQueue.Entry timer = EventQueue.Entry.NONE;
+  private EventQueue.Entry deadline = EventQueue.Entry.NONE;
   private State state = State.NEW;
   private boolean goes;
 

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.nodewright.api.value.Absent;
 import io.nodewright.controller.port.Query;
 import io.nodewright.simulation.server.Change;
-import io.nodewright.simulation.server.WatchLine;
+import io.nodewright.simulation.server.WatchStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /// Applies lists and watch events to a store, as fabric8's informer does.
 record Informer<T extends HasMetadata>(
     Query<T> query, ItemStore<T> store, SimulatedScheduler scheduler, Consumer<String> onList)
-    implements WatchLine.Listener<T> {
+    implements WatchStream.Listener<T> {
   @Override
   public boolean selects(T object) {
     return matches(query, object);

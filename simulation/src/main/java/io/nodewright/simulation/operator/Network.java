@@ -1,13 +1,13 @@
 package io.nodewright.simulation.operator;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.simulation.chance.Dice;
 import io.nodewright.simulation.fault.RequestFacts;
 import io.nodewright.simulation.fault.RequestFate;
+import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiFailure;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ final class Network {
   private static final Duration LATENCY = Duration.ofMillis(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-  private final Surroundings world;
+  private final Environment world;
   private final String instance;
   private final SimulatedScheduler scheduler;
   private final WritePlan plan;
@@ -32,9 +32,9 @@ final class Network {
   private final SortedMap<Long, InFlight> inFlight = new TreeMap<>();
   private long requests;
 
-  private record InFlight(Agenda.Entry scheduled, Runnable arrive) {}
+  private record InFlight(EventQueue.Entry scheduled, Runnable arrive) {}
 
-  Network(Surroundings world, String instance, SimulatedScheduler scheduler, WritePlan plan) {
+  Network(Environment world, String instance, SimulatedScheduler scheduler, WritePlan plan) {
     this.world = world;
     this.instance = instance;
     this.scheduler = scheduler;
@@ -44,7 +44,7 @@ final class Network {
   /// Sends a request and blocks the calling task until it is answered or times out.
   <T> T send(String verb, Kind<?> kind, String name, Function<ApiClient, T> call) {
     RequestFacts request =
-        new RequestFacts(instance, verb, kind.name(), name, requests++, world.agenda().now());
+        new RequestFacts(instance, verb, kind.name(), name, requests++, world.queue().now());
     Exchange<T> exchange = new Exchange<>(request, call);
     WritePlan.Fate planned = request.writes() ? plan.next() : WritePlan.Fate.GOES_ON;
     scheduler.block(
@@ -53,7 +53,7 @@ final class Network {
             case GOES_ON -> exchange.travel(world.faults().request(request), wake);
             case ANSWER_IS_LOST ->
                 exchange.travel(new RequestFate.AnswerLost(LATENCY, TIMEOUT), wake);
-            case DIES_BEFORE -> world.agenda().soon("crash", plan::die);
+            case DIES_BEFORE -> world.queue().soon("crash", plan::die);
             case DIES_AFTER -> exchange.serveAfter(LATENCY, plan::die);
           }
         });
@@ -61,14 +61,14 @@ final class Network {
   }
 
   void decided(String nodeWright) {
-    lastDecisions.put(nodeWright, world.agenda().now());
+    lastDecisions.put(nodeWright, world.queue().now());
   }
 
   /// The process has died: each request in flight may or may not arrive.
-  void died(Dice dice) {
+  void died(SeededRandom random) {
     inFlight.forEach(
         (number, request) -> {
-          if (dice.happens(0.5, "arrives", number)) {
+          if (random.happens(0.5, "arrives", number)) {
             world.counts().fired("operator died, its request arrived");
           } else {
             request.scheduled().cancel();
@@ -82,7 +82,7 @@ final class Network {
   void frozen(Instant until) {
     for (InFlight request : inFlight.values()) {
       request.scheduled().cancel();
-      world.agenda().at(until, "late request", request.arrive());
+      world.queue().at(until, "late request", request.arrive());
       world.counts().fired("late request of a frozen operator");
     }
     inFlight.clear();
@@ -137,7 +137,7 @@ final class Network {
             then.run();
           };
       inFlight.put(
-          request.number(), new InFlight(world.agenda().after(latency, what, arrive), arrive));
+          request.number(), new InFlight(world.queue().after(latency, what, arrive), arrive));
     }
 
     private void serve() {

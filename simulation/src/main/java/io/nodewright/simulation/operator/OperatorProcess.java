@@ -9,11 +9,11 @@ import io.nodewright.controller.port.WriteFence;
 import io.nodewright.controller.reconcile.ReconcileHooks;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.snapshot.FleetSnapshot;
-import io.nodewright.simulation.chance.Dice;
-import io.nodewright.simulation.mutant.Protection;
-import io.nodewright.simulation.mutant.Protections;
-import io.nodewright.simulation.server.WatchLine;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.mutant.Safeguard;
+import io.nodewright.simulation.mutant.Safeguards;
+import io.nodewright.simulation.random.SeededRandom;
+import io.nodewright.simulation.server.WatchStream;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -29,39 +29,39 @@ final class OperatorProcess implements ReconcileHooks {
 
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
 
-  private final Agenda agenda;
-  private final Dice dice;
-  private final Protections protections;
+  private final EventQueue queue;
+  private final SeededRandom random;
+  private final Safeguards safeguards;
   private final DecisionListener listener;
   private final SimulatedScheduler scheduler;
   private final Network network;
   private final WriteFence fence;
   private final SimulatedApi api;
   private final Controller controller;
-  private final Map<String, Agenda.Entry> queued = new HashMap<>();
+  private final Map<String, EventQueue.Entry> queued = new HashMap<>();
 
   OperatorProcess(
-      Surroundings world,
+      Environment world,
       OperatorSettings settings,
       String instance,
-      Dice dice,
+      SeededRandom random,
       WritePlan plan,
       DecisionListener listener) {
-    this.dice = dice;
+    this.random = random;
     this.listener = listener;
-    agenda = world.agenda();
-    protections = settings.protections();
-    scheduler = new SimulatedScheduler(agenda, dice);
+    queue = world.queue();
+    safeguards = settings.safeguards();
+    scheduler = new SimulatedScheduler(queue, random);
     network = new Network(world, instance, scheduler, plan);
     fence = WriteFence.closed(scheduler::nanoTime, LEASE);
     api = new SimulatedApi(world, instance, scheduler, network, fence);
     controller =
         new Controller(
-            protections.applyTo(api),
+            safeguards.applyTo(api),
             scheduler,
             fence,
             new ControllerSettings(settings.engine(), settings.jobs(), instance, STALL_TIMEOUT),
-            protections.planner(),
+            safeguards.planner(),
             this);
   }
 
@@ -79,8 +79,8 @@ final class OperatorProcess implements ReconcileHooks {
 
   /// Lets the lease run out at that time.
   void leadUntil(Instant when) {
-    if (protections.on(Protection.FENCE)) {
-      agenda.at(when, "lease expires", fence::close);
+    if (safeguards.on(Safeguard.FENCE)) {
+      queue.at(when, "lease expires", fence::close);
     }
   }
 
@@ -91,8 +91,8 @@ final class OperatorProcess implements ReconcileHooks {
 
   void kill() {
     scheduler.kill();
-    api.watches().forEach(WatchLine::close);
-    network.died(dice);
+    api.watches().forEach(WatchStream::close);
+    network.died(random);
   }
 
   boolean dead() {
@@ -110,13 +110,13 @@ final class OperatorProcess implements ReconcileHooks {
   @Override
   public SortedMap<String, String> busyNodes(
       String nodeWright, SortedMap<String, String> inProgress) {
-    return protections.on(Protection.BUSY_NODES) ? inProgress : new TreeMap<>();
+    return safeguards.on(Safeguard.BUSY_NODES) ? inProgress : new TreeMap<>();
   }
 
   @Override
   public void decided(FleetSnapshot snapshot, Decision decision) {
     network.decided(decision.nodeWright());
-    listener.decided(agenda.now(), decision);
+    listener.decided(queue.now(), decision);
   }
 
   /// The controller would recover, but the run must fail.
@@ -126,7 +126,7 @@ final class OperatorProcess implements ReconcileHooks {
   }
 
   private void enqueue(String nodeWright, Duration delay) {
-    queued.getOrDefault(nodeWright, Agenda.Entry.NONE).cancel();
+    queued.getOrDefault(nodeWright, EventQueue.Entry.NONE).cancel();
     queued.put(nodeWright, scheduler.callAfter(delay, "reconcile", () -> reconcile(nodeWright)));
   }
 

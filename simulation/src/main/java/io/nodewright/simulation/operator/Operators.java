@@ -1,7 +1,7 @@
 package io.nodewright.simulation.operator;
 
-import io.nodewright.simulation.chance.Dice;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.random.SeededRandom;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,9 +14,9 @@ public final class Operators {
   /// From a death to a process that leads again.
   private static final Duration RESTART = Duration.ofSeconds(4);
 
-  private final Surroundings world;
+  private final Environment world;
   private final OperatorSettings settings;
-  private final Dice dice;
+  private final SeededRandom random;
   private final WritePlan plan;
   private final DecisionListener listener;
   private final List<OperatorProcess> processes = new ArrayList<>();
@@ -24,14 +24,14 @@ public final class Operators {
 
   /// @param plan what is to happen at single writes
   public Operators(
-      Surroundings world,
+      Environment world,
       OperatorSettings settings,
-      Dice dice,
+      SeededRandom random,
       WritePlan plan,
       DecisionListener listener) {
     this.world = world;
     this.settings = settings;
-    this.dice = dice;
+    this.random = random;
     this.plan = plan;
     this.listener = listener;
     plan.onDeath(() -> killLeader(RESTART));
@@ -48,7 +48,7 @@ public final class Operators {
       return;
     }
     processes.removeLast().kill();
-    agenda()
+    queue()
         .after(
             until,
             "operator starts",
@@ -72,12 +72,12 @@ public final class Operators {
     }
     OperatorProcess first = processes.getFirst();
     OperatorProcess second = begin();
-    agenda()
+    queue()
         .after(
             warmUp,
             "a second operator leads",
             () -> {
-              Instant now = agenda().now();
+              Instant now = queue().now();
               if (second.dead()) {
                 return;
               }
@@ -86,7 +86,7 @@ public final class Operators {
               }
               second.lead();
               first.leadUntil(now.plus(overlap));
-              agenda()
+              queue()
                   .after(
                       overlap.plus(standstill).plusMinutes(1),
                       "the first operator ends",
@@ -122,13 +122,18 @@ public final class Operators {
     int number = begun++;
     OperatorProcess process =
         new OperatorProcess(
-            world, settings, Writer.instance(number), dice.part("process", number), plan, listener);
+            world,
+            settings,
+            Writer.instance(number),
+            random.part("process", number),
+            plan,
+            listener);
     processes.add(process);
     process.start();
     return process;
   }
 
-  private Agenda agenda() {
-    return world.agenda();
+  private EventQueue queue() {
+    return world.queue();
   }
 }

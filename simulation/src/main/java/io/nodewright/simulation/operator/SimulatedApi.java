@@ -16,7 +16,7 @@ import io.nodewright.simulation.server.Deletion;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Part;
 import io.nodewright.simulation.server.PatchKind;
-import io.nodewright.simulation.server.WatchLine;
+import io.nodewright.simulation.server.WatchStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,16 +26,16 @@ import java.util.function.Consumer;
 
 /// The Kubernetes API of the simulated cluster, as one operator process sees it.
 final class SimulatedApi implements KubeApi {
-  private final Surroundings world;
+  private final Environment world;
   private final String instance;
   private final SimulatedScheduler scheduler;
   private final Network network;
   private final WriteFence fence;
-  private final List<WatchLine<?>> watches = new ArrayList<>();
+  private final List<WatchStream<?>> watches = new ArrayList<>();
   private int opened;
 
   SimulatedApi(
-      Surroundings world,
+      Environment world,
       String instance,
       SimulatedScheduler scheduler,
       Network network,
@@ -139,9 +139,9 @@ final class SimulatedApi implements KubeApi {
     CompletableFuture<Void> synced = new CompletableFuture<>();
     Informer<T> informer =
         new Informer<>(query, store, scheduler, listed.andThen(_ -> synced.complete(null)));
-    WatchLine<T> watch =
-        WatchLine.open(
-            world.agenda(),
+    WatchStream<T> watch =
+        WatchStream.open(
+            world.queue(),
             world.server(),
             Kind.of(query.type()),
             instance + "/watch-" + opened++,
@@ -157,7 +157,7 @@ final class SimulatedApi implements KubeApi {
         });
   }
 
-  List<WatchLine<?>> watches() {
+  List<WatchStream<?>> watches() {
     return List.copyOf(watches);
   }
 

@@ -1,9 +1,9 @@
 package io.nodewright.simulation.operator;
 
 import io.nodewright.controller.port.Scheduler;
-import io.nodewright.simulation.chance.Dice;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.time.Coroutine;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// The tasks of one process, as coroutines in virtual time. A frozen process resumes them late, and
 /// a dead one never does.
 final class SimulatedScheduler implements Scheduler {
-  private final Agenda agenda;
-  private final Dice dice;
+  private final EventQueue queue;
+  private final SeededRandom random;
   private final Instant started;
   private final Set<Coroutine> tasks = new LinkedHashSet<>();
   private @Nullable Coroutine current;
@@ -30,25 +30,25 @@ final class SimulatedScheduler implements Scheduler {
   /// The reconcile for which code runs. Tasks inherit it, so that invariants can attribute writes.
   record Cause(String nodeWright, Instant decidedAt) {}
 
-  SimulatedScheduler(Agenda agenda, Dice dice) {
-    this.agenda = agenda;
-    this.dice = dice;
-    this.started = agenda.now();
+  SimulatedScheduler(EventQueue queue, SeededRandom random) {
+    this.queue = queue;
+    this.random = random;
+    this.started = queue.now();
   }
 
   @Override
   public Instant instant() {
-    return agenda.now().plus(clockSkew);
+    return queue.now().plus(clockSkew);
   }
 
   @Override
   public long nanoTime() {
-    return Duration.between(started, agenda.now()).toNanos();
+    return Duration.between(started, queue.now()).toNanos();
   }
 
   @Override
   public Duration jitter(Duration ceiling) {
-    return dice.between(ceiling.dividedBy(2), ceiling, "jitter", draws++);
+    return random.between(ceiling.dividedBy(2), ceiling, "jitter", draws++);
   }
 
   @Override
@@ -84,14 +84,14 @@ final class SimulatedScheduler implements Scheduler {
   }
 
   /// Like [#call], after a delay.
-  Agenda.Entry callAfter(Duration delay, String what, Runnable callback) {
-    return agenda.after(delay, what, () -> call(what, callback));
+  EventQueue.Entry callAfter(Duration delay, String what, Runnable callback) {
+    return queue.after(delay, what, () -> call(what, callback));
   }
 
   /// Runs a non-blocking callback as soon as the process is able to.
   void call(String what, Runnable callback) {
-    if (agenda.now().isBefore(frozenUntil)) {
-      agenda.at(frozenUntil, what, () -> call(what, callback));
+    if (queue.now().isBefore(frozenUntil)) {
+      queue.at(frozenUntil, what, () -> call(what, callback));
     } else if (!dead) {
       callback.run();
     }
@@ -102,7 +102,7 @@ final class SimulatedScheduler implements Scheduler {
   }
 
   void reconciling(String nodeWright) {
-    cause = new Cause(nodeWright, agenda.now());
+    cause = new Cause(nodeWright, queue.now());
   }
 
   void shiftClock(Duration by) {

@@ -3,7 +3,7 @@ package io.nodewright.simulation.operator;
 import java.time.Instant;
 
 /// When the write that the API server serves at this moment was decided. A write may land long
-/// after its decision, and may only be judged by what could be known then.
+/// after its decision, and may only be checked by what could be known then.
 public final class WriteOrigin {
 
   private Instant decidedAt = Instant.MAX;

@@ -7,7 +7,7 @@ import io.nodewright.api.value.Absent;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.cluster.VirtualCluster;
-import io.nodewright.simulation.invariant.Truth;
+import io.nodewright.simulation.invariant.ClusterState;
 import io.nodewright.simulation.node.Machine;
 import io.nodewright.simulation.server.Kind;
 import java.util.Collections;
@@ -17,8 +17,8 @@ import java.util.TreeMap;
 
 /// What counts of a world in its end: records without their restarts, statuses, config, hosts. Two
 /// runs that came to the same have equal ones. `rebooted_<nw>` does not count: it tells whether a
-/// reset found a reboot recorded already or not yet (05 §14). Nor does the mark of a cordon that is
-/// to stay: it tells whether people uncordoned the node before or after that.
+/// reset found a reboot recorded already or not yet. Nor does the mark of a cordon that is to stay:
+/// it tells whether people uncordoned the node before or after that.
 ///
 /// @param facts by what they are about
 public record FinalState(SortedMap<String, String> facts) {
@@ -28,9 +28,9 @@ public record FinalState(SortedMap<String, String> facts) {
     facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
   }
 
-  static FinalState of(Truth truth, VirtualCluster cluster) {
+  static FinalState of(ClusterState state, VirtualCluster cluster) {
     SortedMap<String, String> facts = new TreeMap<>();
-    for (Node node : truth.nodes().values()) {
+    for (Node node : state.nodes().values()) {
       String name = node.getMetadata().getName();
       for (Map.Entry<String, String> annotation :
           Absent.map(node.getMetadata().getAnnotations()).entrySet()) {
@@ -41,7 +41,7 @@ public record FinalState(SortedMap<String, String> facts) {
         }
       }
     }
-    for (NodeWrightView each : truth.nodeWrights().values()) {
+    for (NodeWrightView each : state.nodeWrights().values()) {
       facts.put(
           "nodewright " + each.name(),
           "%s %s %s %s"
@@ -56,7 +56,7 @@ public record FinalState(SortedMap<String, String> facts) {
         .list(Kind.CONFIG_MAP)
         .forEach(
             map -> {
-              if (!Truth.nodeWrightOf(map).isEmpty()) {
+              if (!ClusterState.nodeWrightOf(map).isEmpty()) {
                 facts.put(
                     "config " + map.getMetadata().getName(),
                     new TreeMap<>(Absent.map(map.getData())).toString());

@@ -1,6 +1,6 @@
 package io.nodewright.simulation.run;
 
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -35,18 +35,18 @@ final class HotLoop {
     suspicious = most - most / 4;
   }
 
-  /// The next event of an agenda is about to run.
+  /// The next event of an event queue is about to run.
   ///
   /// @return whether there are too many
-  boolean tooManyWith(Agenda agenda) {
-    if (!agenda.now().isBefore(end)) {
-      end = agenda.now().plus(SPAN);
+  boolean tooManyWith(EventQueue queue) {
+    if (!queue.now().isBefore(end)) {
+      end = queue.now().plus(SPAN);
       steps = 0;
       byName.clear();
     }
     steps++;
     if (steps > suspicious) {
-      byName.merge(agenda.nextWhat(), 1, Integer::sum);
+      byName.merge(queue.nextWhat(), 1, Integer::sum);
     }
     return steps > most;
   }

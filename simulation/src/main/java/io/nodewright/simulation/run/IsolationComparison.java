@@ -2,15 +2,15 @@ package io.nodewright.simulation.run;
 
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
-import io.nodewright.simulation.chance.Dice;
 import io.nodewright.simulation.invariant.Findings;
-import io.nodewright.simulation.mutant.Protections;
+import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.operator.WritePlan;
-import io.nodewright.simulation.scenario.Deed;
+import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.SpecDraft;
-import io.nodewright.simulation.scenario.Trouble;
+import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,11 +29,11 @@ final class IsolationComparison {
       Comparator.comparingInt(IsolationComparison::priority)
           .thenComparing(each -> each.getMetadata().getName());
 
-  private final Protections protections;
+  private final Safeguards safeguards;
   private final Findings findings;
 
-  IsolationComparison(Protections protections, Findings findings) {
-    this.protections = protections;
+  IsolationComparison(Safeguards safeguards, Findings findings) {
+    this.safeguards = safeguards;
     this.findings = findings;
   }
 
@@ -44,9 +44,9 @@ final class IsolationComparison {
       return;
     }
     Scenario made = untied(scenario);
-    String sick = new Dice(made.seed()).part("isolation").pick(made.nodes(), "sick").name();
+    String sick = new SeededRandom(made.seed()).part("isolation").pick(made.nodes(), "sick").name();
     String first = made.nodeWrights().stream().min(IN_ORDER).orElseThrow().getMetadata().getName();
-    findings.judged(ID);
+    findings.checked(ID);
     Progress sound = progress(made);
     Progress with = progress(made.with(sickness(made, first, sick)));
     for (Scenario.NodePlan node : made.nodes()) {
@@ -94,7 +94,7 @@ final class IsolationComparison {
 
   private Progress progress(Scenario scenario) {
     Progress progress = new Progress();
-    Run.of(scenario, protections, WritePlan.none(), progress);
+    Run.of(scenario, safeguards, WritePlan.none(), progress);
     return progress;
   }
 
@@ -106,15 +106,17 @@ final class IsolationComparison {
       String where = name.equals(first) ? node : "";
       for (String of : Objects.requireNonNull(each.getSpec().packages()).keySet()) {
         all.add(
-            new Disturbance.Spell(
+            new Disturbance.FaultWindow(
                 all.size(),
                 Duration.ZERO,
                 made.calm(),
-                new Trouble.StepGoesWrong(name, of, "", where, 1_000, Trouble.Wrong.WORK_FAILS)));
+                new Fault.StepGoesWrong(name, of, "", where, 1_000, Fault.Wrong.WORK_FAILS)));
       }
       all.add(
           new Disturbance.Act(
-              all.size(), Duration.ofSeconds(20), new Deed.SpoilRecord(node, name, "{not-json")));
+              all.size(),
+              Duration.ofSeconds(20),
+              new UserAction.SpoilRecord(node, name, "{not-json")));
     }
     return all;
   }

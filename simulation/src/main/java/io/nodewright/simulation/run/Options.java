@@ -1,7 +1,7 @@
 package io.nodewright.simulation.run;
 
-import io.nodewright.simulation.mutant.Protection;
-import io.nodewright.simulation.mutant.Protections;
+import io.nodewright.simulation.mutant.Safeguard;
+import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.scenario.Mix;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param without disturbances of that seed that are left out
 /// @param report whether counts are printed
 /// @param most seeds are left out once so many failed
-/// @param mutant the protection that is left out; null for none
+/// @param mutant the safeguard that is left out; null for none
 /// @param mix of what kind the scenarios are
 record Options(
     long seeds,
@@ -25,7 +25,7 @@ record Options(
     Set<Integer> without,
     boolean report,
     int most,
-    @Nullable Protection mutant,
+    @Nullable Safeguard mutant,
     Mix mix) {
 
   /// Reads arguments.
@@ -47,8 +47,8 @@ record Options(
     return options;
   }
 
-  Protections protections() {
-    return mutant == null ? Protections.ALL : Protections.without(mutant);
+  Safeguards safeguards() {
+    return mutant == null ? Safeguards.ALL : Safeguards.without(mutant);
   }
 
   private Options withReport() {
@@ -74,7 +74,7 @@ record Options(
               without,
               report,
               most,
-              Protection.of(value)
+              Safeguard.of(value)
                   .orElseThrow(
                       () -> new IllegalArgumentException("--mutant: unknown name " + value)),
               mix);

@@ -9,8 +9,8 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A chronicle that keeps when each node became complete for each NodeWright first.
-final class Progress extends Chronicle {
+/// Records when each node first completed each NodeWright.
+final class Progress extends RunObserver {
 
   private static final String STATUS = Keys.status("");
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What many runs came to: how often each fault fired, each deed was done, and each invariant had
-/// something to judge. What a long run never met is a gap of the simulator.
+/// How often each fault, user action and invariant was exercised. A zero in a long run is a
+/// coverage gap.
 public final class Report {
 
   /// Invariants that a long run must meet.
@@ -64,82 +64,82 @@ public final class Report {
           "slow step",
           "edit refused by admission",
           "node fails by luck",
-          "deed AddGatedNode",
-          "deed AddNode",
-          "deed AddPackage",
-          "deed AskUninstall",
-          "deed BreakWatches",
-          "deed ChangeAgentImage",
-          "deed ChangeConfig",
-          "deed ChangeEnv",
-          "deed ChangeImage",
-          "deed ChangeVersion",
-          "deed Cordon",
-          "deed CreateNodeWright",
-          "deed CreatePolicy",
-          "deed DeleteConfigMap",
-          "deed DeleteJob",
-          "deed DeleteNodeWright",
-          "deed DeletePod",
-          "deed DeletePolicy",
-          "deed Disable",
-          "deed EditConfigMap",
-          "deed EvictPod",
-          "deed FollowPolicy",
-          "deed Gate",
-          "deed SetGate",
-          "deed SetOrder",
-          "deed SetPolicy",
-          "deed GiveNamesBack",
-          "deed Ignore",
-          "deed KillOperator",
-          "deed Pause",
-          "deed PowerOff",
-          "deed PowerOn",
-          "deed Reboot",
-          "deed RecreateNode",
-          "deed Relabel",
-          "deed RemoveMarker",
-          "deed RemoveNode",
-          "deed RemovePackage",
-          "deed RepairRecord",
-          "deed Rerun",
-          "deed Reset",
-          "deed ResetBatches",
-          "deed RestartKubelet",
-          "deed ShiftClock",
-          "deed SpoilRecord",
-          "deed SuspendJob",
-          "deed TakeJobName",
-          "deed TakeOver",
-          "deed Taint");
+          "action AddGatedNode",
+          "action AddNode",
+          "action AddPackage",
+          "action AskUninstall",
+          "action BreakWatches",
+          "action ChangeAgentImage",
+          "action ChangeConfig",
+          "action ChangeEnv",
+          "action ChangeImage",
+          "action ChangeVersion",
+          "action Cordon",
+          "action CreateNodeWright",
+          "action CreatePolicy",
+          "action DeleteConfigMap",
+          "action DeleteJob",
+          "action DeleteNodeWright",
+          "action DeletePod",
+          "action DeletePolicy",
+          "action Disable",
+          "action EditConfigMap",
+          "action EvictPod",
+          "action FollowPolicy",
+          "action Gate",
+          "action SetGate",
+          "action SetOrder",
+          "action SetPolicy",
+          "action GiveNamesBack",
+          "action Ignore",
+          "action KillOperator",
+          "action Pause",
+          "action PowerOff",
+          "action PowerOn",
+          "action Reboot",
+          "action RecreateNode",
+          "action Relabel",
+          "action RemoveMarker",
+          "action RemoveNode",
+          "action RemovePackage",
+          "action RepairRecord",
+          "action Rerun",
+          "action Reset",
+          "action ResetBatches",
+          "action RestartKubelet",
+          "action ShiftClock",
+          "action SpoilRecord",
+          "action SuspendJob",
+          "action TakeJobName",
+          "action TakeOver",
+          "action Taint");
 
   private final FaultCounts faults = new FaultCounts();
-  private final SortedMap<String, Long> judged = new TreeMap<>();
+  private final SortedMap<String, Long> checked = new TreeMap<>();
 
   /// Takes the counts of a run in.
   void add(FaultCounts of) {
     faults.add(of);
   }
 
-  /// Takes the judgements of a run in.
+  /// Takes the checks of a run in.
   void add(Findings of) {
-    of.judged().forEach((id, count) -> judged.merge(id, count, Long::sum));
+    of.checked().forEach((id, count) -> checked.merge(id, count, Long::sum));
   }
 
   /// Takes the counts of many runs in.
   void add(Report of) {
     faults.add(of.faults);
-    of.judged.forEach((id, count) -> judged.merge(id, count, Long::sum));
+    of.checked.forEach((id, count) -> checked.merge(id, count, Long::sum));
   }
 
   /// All counts, one a line.
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    lines.add("faults and deeds:");
+    lines.add("faults and user actions:");
     faults.byName().forEach((name, count) -> lines.add("  %-44s %d".formatted(name, count)));
-    lines.add("judgements of invariants:");
-    judged.forEach((name, count) -> lines.add("  %-44s %d".formatted(name, count)));
+    lines.add("invariant checks:");
+    checked.forEach((name, count) -> lines.add("  %-44s %d".formatted(name, count)));
     return lines;
   }
 
@@ -147,8 +147,8 @@ public final class Report {
   List<String> zeros() {
     List<String> zeros = new ArrayList<>();
     for (String id : INVARIANTS) {
-      if (!judged.containsKey(id)) {
-        zeros.add("invariant " + id + " had nothing to judge");
+      if (!checked.containsKey(id)) {
+        zeros.add("invariant " + id + " was never checked");
       }
     }
     Map<String, Long> fired = faults.byName();

@@ -2,10 +2,10 @@ package io.nodewright.simulation.run;
 
 import io.nodewright.engine.Decision;
 import io.nodewright.simulation.fault.FaultCounts;
+import io.nodewright.simulation.invariant.Convergence;
 import io.nodewright.simulation.invariant.Findings;
 import io.nodewright.simulation.invariant.Invariants;
-import io.nodewright.simulation.invariant.Settlement;
-import io.nodewright.simulation.mutant.Protections;
+import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.node.Machine;
 import io.nodewright.simulation.operator.WritePlan;
@@ -13,7 +13,7 @@ import io.nodewright.simulation.operator.Writer;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.server.Change;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -47,39 +47,37 @@ public final class Run {
   private final Scenario scenario;
   private final World world;
   private final WritePlan plan;
-  private final Chronicle chronicle;
+  private final RunObserver observer;
   private final Findings findings = new Findings();
   private final Invariants invariants;
-  private final Settlement settlement;
+  private final Convergence convergence;
   private final HotLoop hotLoop;
   private long operatorChanges;
   private @Nullable Change<?> lastOperatorChange;
 
-  private Run(Scenario scenario, Protections protections, WritePlan plan, Chronicle chronicle) {
+  private Run(Scenario scenario, Safeguards safeguards, WritePlan plan, RunObserver observer) {
     this.scenario = scenario;
     this.plan = plan;
-    this.chronicle = chronicle;
-    this.world = new World(scenario, protections, plan, this::decided, this::ran);
+    this.observer = observer;
+    this.world = new World(scenario, safeguards, plan, this::decided, this::ran);
     Function<String, Optional<Host>> hosts =
         node -> Optional.ofNullable(world.cluster().machines().get(node)).map(Machine::host);
     this.invariants =
         new Invariants(
-            scenario, world.agenda(), world.cluster().server(), world.origin(), hosts, findings);
-    this.settlement = new Settlement(invariants.truth(), hosts);
+            scenario, world.queue(), world.cluster().server(), world.origin(), hosts, findings);
+    this.convergence = new Convergence(invariants.state(), hosts);
     this.hotLoop = new HotLoop(scenario.nodes().size(), scenario.nodeWrights().size());
     world.cluster().server().observe(this::changed);
   }
 
   /// Runs a scenario.
   ///
-  /// @param protections what of the operator's shell is kept
-  /// @param plan what is to happen at single writes
-  /// @param chronicle told of everything
+  /// @param plan a crash or lost response at one chosen write
   public static Outcome of(
-      Scenario scenario, Protections protections, WritePlan plan, Chronicle chronicle) {
+      Scenario scenario, Safeguards safeguards, WritePlan plan, RunObserver observer) {
     // Between virtual threads, switching to a coroutine needs no kernel context switch.
     return CompletableFuture.supplyAsync(
-            () -> new Run(scenario, protections, plan, chronicle).run(), Thread::startVirtualThread)
+            () -> new Run(scenario, safeguards, plan, observer).run(), Thread::startVirtualThread)
         .join();
   }
 
@@ -87,58 +85,58 @@ public final class Run {
     try {
       world.begin();
       for (Disturbance each : scenario.disturbances()) {
-        putDown(each);
+        schedule(each);
       }
       Instant calm = World.BEGIN.plus(scenario.calm());
-      world.agenda().at(calm.plusMillis(1), "calm", this::calm);
-      if (goesOnUntil(calm.plusMillis(2)) && settles(calm)) {
+      world.queue().at(calm.plusMillis(1), "calm", this::calm);
+      if (runUntil(calm.plusMillis(2)) && settles(calm)) {
         staysQuiet();
       }
     } catch (RuntimeException bug) {
-      findings.violated("no-bug", world.agenda().now(), Bug.shown(bug));
+      findings.violated("no-bug", world.queue().now(), Bug.shown(bug));
     } finally {
       world.operators().stop();
     }
-    chronicle.ended(world.agenda().now());
+    observer.ended(world.queue().now());
     return new Outcome(
         scenario,
         findings,
         world.counts(),
-        FinalState.of(invariants.truth(), world.cluster()),
+        FinalState.of(invariants.state(), world.cluster()),
         plan.writes(),
-        chronicle.fingerprint());
+        observer.fingerprint());
   }
 
-  private void putDown(Disturbance disturbance) {
+  private void schedule(Disturbance disturbance) {
     if (disturbance instanceof Disturbance.Act act) {
       world
-          .agenda()
+          .queue()
           .at(
               World.BEGIN.plus(act.from()),
-              "deed",
+              "user action",
               () -> {
-                boolean done = world.people().perform(act.deed());
-                chronicle.deed(world.agenda().now(), act, done);
+                boolean done = world.users().perform(act.action());
+                observer.action(world.queue().now(), act, done);
               });
     }
   }
 
   private void calm() {
-    chronicle.calm(world.agenda().now());
+    observer.calm(world.queue().now());
     world.calm();
   }
 
   /// @return false when a violation ended the run
-  private boolean goesOnUntil(Instant when) {
-    Agenda agenda = world.agenda();
-    while (agenda.isDueBy(when)) {
-      if (hotLoop.tooManyWith(agenda)) {
+  private boolean runUntil(Instant when) {
+    EventQueue queue = world.queue();
+    while (queue.isDueBy(when)) {
+      if (hotLoop.tooManyWith(queue)) {
         findings.violated(
             HotLoop.ID,
-            agenda.now(),
+            queue.now(),
             "%s; the last write: %s".formatted(hotLoop.told(), shown(lastOperatorChange)));
       } else {
-        agenda.step();
+        queue.step();
       }
       if (findings.broken()) {
         return false;
@@ -154,20 +152,20 @@ public final class Run {
     Instant end = calm.plus(bound);
     Instant look = calm.plus(PENDING);
     Instant repair = calm.plus(REPAIR);
-    findings.judged("V-live");
+    findings.checked("V-live");
     while (true) {
       look = look.plus(LOOK);
-      if (!goesOnUntil(look)) {
+      if (!runUntil(look)) {
         return false;
       }
-      Optional<String> missing = settlement.missing();
+      Optional<String> missing = convergence.missing();
       if (missing.isEmpty()) {
         return true;
       }
       if (look.isAfter(end)) {
         findings.violated(
             "V-live",
-            world.agenda().now(),
+            world.queue().now(),
             "not settled %d minutes after the calm: %s"
                 .formatted(bound.toMinutes(), missing.get()));
         return false;
@@ -180,26 +178,26 @@ public final class Run {
   }
 
   private void staysQuiet() {
-    if (!goesOnUntil(world.agenda().now().plus(STRAGGLERS))) {
+    if (!runUntil(world.queue().now().plus(STRAGGLERS))) {
       return;
     }
-    findings.judged("V-quiet");
+    findings.checked("V-quiet");
     long changesBefore = operatorChanges;
     long writesBefore = plan.writes();
     long events =
         world.cluster().server().events().counts().values().stream().mapToInt(each -> each).sum();
-    Instant look = world.agenda().now();
+    Instant look = world.queue().now();
     Instant end = look.plus(QUIET);
     while (look.isBefore(end) && plan.writes() == writesBefore) {
       look = look.plus(LOOK);
-      if (!goesOnUntil(look)) {
+      if (!runUntil(look)) {
         return;
       }
     }
     if (operatorChanges > changesBefore || plan.writes() > writesBefore) {
       findings.violated(
           "V-quiet",
-          world.agenda().now(),
+          world.queue().now(),
           "%d writes in a settled world, %d of them changes, the last one: %s"
               .formatted(
                   plan.writes() - writesBefore,
@@ -210,16 +208,14 @@ public final class Run {
         world.cluster().server().events().counts().values().stream().mapToInt(each -> each).sum();
     if (after > events) {
       findings.violated(
-          "V-quiet",
-          world.agenda().now(),
-          "%d events in a settled world".formatted(after - events));
+          "V-quiet", world.queue().now(), "%d events in a settled world".formatted(after - events));
     }
-    settlement
+    convergence
         .missing()
         .ifPresent(
             missing ->
                 findings.violated(
-                    "V-quiet", world.agenda().now(), "not settled any more: " + missing));
+                    "V-quiet", world.queue().now(), "not settled any more: " + missing));
   }
 
   private static String shown(@Nullable Change<?> change) {
@@ -233,7 +229,7 @@ public final class Run {
       operatorChanges++;
       lastOperatorChange = change;
     }
-    chronicle.changed(change);
+    observer.changed(change);
     invariants.changed(change);
   }
 
@@ -241,12 +237,12 @@ public final class Run {
       String node,
       io.nodewright.simulation.node.Host.Moment moment,
       io.nodewright.simulation.node.Host.StageRun run) {
-    chronicle.ran(world.agenda().now(), node, moment, run);
+    observer.ran(world.queue().now(), node, moment, run);
     invariants.ran(node, moment, run);
   }
 
   private void decided(Instant at, Decision decision) {
-    chronicle.decided(at, decision);
+    observer.decided(at, decision);
     invariants.decided(at, decision);
   }
 

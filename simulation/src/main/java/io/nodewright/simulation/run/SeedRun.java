@@ -2,7 +2,7 @@ package io.nodewright.simulation.run;
 
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.invariant.Findings;
-import io.nodewright.simulation.mutant.Protections;
+import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Scenario;
 
@@ -20,15 +20,15 @@ public final class SeedRun {
   private SeedRun() {}
 
   /// Runs the scenario of a seed.
-  public static Result of(Scenario scenario, Protections protections) {
+  public static Result of(Scenario scenario, Safeguards safeguards) {
     long seed = scenario.seed();
-    Run.Outcome outcome = Run.of(scenario, protections, WritePlan.none(), new Chronicle());
+    Run.Outcome outcome = Run.of(scenario, safeguards, WritePlan.none(), new RunObserver());
     Findings compared = new Findings();
     if (outcome.right() && Math.floorMod(seed, CRASHES) == 0) {
-      new CrashComparison(protections, compared).sample(scenario, SAMPLES);
+      new CrashComparison(safeguards, compared).sample(scenario, SAMPLES);
     }
     if (outcome.right() && Math.floorMod(seed, ISOLATIONS) == 1) {
-      new IsolationComparison(protections, compared).compare(scenario);
+      new IsolationComparison(safeguards, compared).compare(scenario);
     }
     return new Result(seed, outcome.findings(), compared, outcome.faults());
   }

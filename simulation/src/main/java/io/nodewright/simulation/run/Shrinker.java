@@ -1,6 +1,6 @@
 package io.nodewright.simulation.run;
 
-import io.nodewright.simulation.mutant.Protections;
+import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Scenario;
@@ -19,11 +19,11 @@ public final class Shrinker {
   /// Time of the wall after which no further run is begun.
   static final Duration LONGEST = Duration.ofSeconds(20);
 
-  private final Protections protections;
+  private final Safeguards safeguards;
 
-  /// @param protections those under which the scenario fails
-  public Shrinker(Protections protections) {
-    this.protections = protections;
+  /// @param safeguards those under which the scenario fails
+  public Shrinker(Safeguards safeguards) {
+    this.safeguards = safeguards;
   }
 
   /// The ids of disturbances that can be left out, all together.
@@ -56,7 +56,7 @@ public final class Shrinker {
   }
 
   private boolean fails(Scenario scenario, String invariant) {
-    return Run.of(scenario, protections, WritePlan.none(), new Chronicle())
+    return Run.of(scenario, safeguards, WritePlan.none(), new RunObserver())
         .findings()
         .violations()
         .stream()

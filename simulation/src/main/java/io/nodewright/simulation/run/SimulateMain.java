@@ -1,6 +1,6 @@
 package io.nodewright.simulation.run;
 
-import io.nodewright.simulation.mutant.Protection;
+import io.nodewright.simulation.mutant.Safeguard;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Mix;
 import io.nodewright.simulation.scenario.Scenario;
@@ -73,7 +73,7 @@ public final class SimulateMain {
 
   private void help() {
     out.print(HELP);
-    for (Protection each : Protection.values()) {
+    for (Safeguard each : Safeguard.values()) {
       out.println("                        " + each.word());
     }
   }
@@ -82,10 +82,7 @@ public final class SimulateMain {
     Scenario scenario = options.mix().scenario(options.one()).without(options.without());
     Run.Outcome outcome =
         Run.of(
-            scenario,
-            options.protections(),
-            WritePlan.none(),
-            new Timeline(scenario, out::println));
+            scenario, options.safeguards(), WritePlan.none(), new Timeline(scenario, out::println));
     outcome
         .findings()
         .violations()
@@ -101,7 +98,7 @@ public final class SimulateMain {
     try (ProgressLine progress = new ProgressLine(SimulateMain::note, options.seeds())) {
       tally =
           new Simulator(
-                  options.protections(), Runtime.getRuntime().availableProcessors(), options.mix())
+                  options.safeguards(), Runtime.getRuntime().availableProcessors(), options.mix())
               .run(
                   options.from(),
                   options.seeds(),
@@ -142,7 +139,7 @@ public final class SimulateMain {
       return; // of a comparison: the scenario itself is undisturbed
     }
     Scenario whole = options.mix().scenario(result.seed());
-    Set<Integer> needless = new Shrinker(options.protections()).leftOut(whole, first.id());
+    Set<Integer> needless = new Shrinker(options.safeguards()).leftOut(whole, first.id());
     String needed =
         whole.without(needless).disturbances().stream()
             .map(each -> "  %s%n".formatted(each))

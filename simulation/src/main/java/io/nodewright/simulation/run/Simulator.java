@@ -1,6 +1,6 @@
 package io.nodewright.simulation.run;
 
-import io.nodewright.simulation.mutant.Protections;
+import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.scenario.Mix;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,14 +15,14 @@ import java.util.function.Consumer;
 /// Runs a range of seeds over all cores. Runs share nothing, so their number changes nothing.
 public final class Simulator {
 
-  private final Protections protections;
+  private final Safeguards safeguards;
   private final int threads;
   private final Mix mix;
 
   /// @param threads how many runs at a time
   /// @param mix of what kind the scenarios are
-  public Simulator(Protections protections, int threads, Mix mix) {
-    this.protections = protections;
+  public Simulator(Safeguards safeguards, int threads, Mix mix) {
+    this.safeguards = safeguards;
     this.threads = threads;
     this.mix = mix;
   }
@@ -34,13 +34,13 @@ public final class Simulator {
   ///   be told at a time, and none waits for another
   /// @return what came of those that ran
   public Tally run(long from, long count, int mostViolations, Consumer<SeedRun.Result> watcher) {
-    Turns turns = new Turns(mix, from, count);
+    SeedQueue seedQueue = new SeedQueue(mix, from, count);
     AtomicLong failed = new AtomicLong();
     Tally all = new Tally();
     try (ExecutorService workers = Executors.newFixedThreadPool(threads)) {
       List<Future<Tally>> parts = new ArrayList<>();
       for (int i = 0; i < threads; i++) {
-        parts.add(workers.submit(() -> part(turns, failed, mostViolations, watcher)));
+        parts.add(workers.submit(() -> part(seedQueue, failed, mostViolations, watcher)));
       }
       for (Future<Tally> part : parts) {
         all.add(part.get());
@@ -55,17 +55,20 @@ public final class Simulator {
   }
 
   private Tally part(
-      Turns turns, AtomicLong failed, int mostViolations, Consumer<SeedRun.Result> watcher) {
+      SeedQueue seedQueue,
+      AtomicLong failed,
+      int mostViolations,
+      Consumer<SeedRun.Result> watcher) {
     Tally tally = new Tally();
-    OptionalLong seed = turns.next();
+    OptionalLong seed = seedQueue.next();
     while (seed.isPresent() && failed.get() < mostViolations) {
-      SeedRun.Result result = SeedRun.of(mix.scenario(seed.getAsLong()), protections);
+      SeedRun.Result result = SeedRun.of(mix.scenario(seed.getAsLong()), safeguards);
       if (!result.right()) {
         failed.incrementAndGet();
       }
       watcher.accept(result);
       tally.add(result);
-      seed = turns.next();
+      seed = seedQueue.next();
     }
     return tally;
   }

@@ -12,14 +12,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// A chronicle for people: one line for each thing that happened, with its time, who did it, and
-/// what changed. Reads as:
+/// A readable trace: one line for each thing that happened, with its time, who did it, and what
+/// changed. Reads as:
 ///
 /// ```text
 /// 0:00:05.254  operator-0/alpha       Node n0            aide|1.0.0 (apply, in_progress) -> (apply, complete)
 /// 0:00:05.240  engine alpha           n0                 WAITS_FOR_BATCH -> STARTED: …
 /// ```
-public final class Timeline extends Chronicle {
+public final class Timeline extends RunObserver {
 
   private final Consumer<String> lines;
   private final Map<String, String> verdicts = new HashMap<>();
@@ -51,8 +51,8 @@ public final class Timeline extends Chronicle {
   }
 
   @Override
-  void deed(Instant at, Disturbance.Act act, boolean done) {
-    line(at, "deed", act.deed().toString(), done ? "" : "refused, or nothing to do");
+  void action(Instant at, Disturbance.Act act, boolean done) {
+    line(at, "action", act.action().toString(), done ? "" : "refused, or nothing to do");
   }
 
   @Override

@@ -3,24 +3,24 @@ package io.nodewright.simulation.run;
 import io.nodewright.api.job.JobSettings;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.EngineSettings;
-import io.nodewright.simulation.chance.Dice;
 import io.nodewright.simulation.cluster.VirtualCluster;
 import io.nodewright.simulation.controller.Workloads;
 import io.nodewright.simulation.fault.FaultCounts;
-import io.nodewright.simulation.mutant.Protections;
+import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.node.Machine;
 import io.nodewright.simulation.operator.DecisionListener;
+import io.nodewright.simulation.operator.Environment;
 import io.nodewright.simulation.operator.OperatorSettings;
 import io.nodewright.simulation.operator.Operators;
-import io.nodewright.simulation.operator.Surroundings;
 import io.nodewright.simulation.operator.WriteOrigin;
 import io.nodewright.simulation.operator.WritePlan;
-import io.nodewright.simulation.people.AdmissionRules;
-import io.nodewright.simulation.people.People;
+import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.ScenarioFaults;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
+import io.nodewright.simulation.user.AdmissionRules;
+import io.nodewright.simulation.user.Users;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,37 +37,36 @@ public final class World {
       new Taint("nodewright.nvidia.com", "runtime-required", "NoSchedule");
 
   private final Scenario scenario;
-  private final Agenda agenda = new Agenda(BEGIN);
+  private final EventQueue queue = new EventQueue(BEGIN);
   private final FaultCounts counts = new FaultCounts();
   private final WriteOrigin origin = new WriteOrigin();
   private final VirtualCluster cluster;
   private final Operators operators;
-  private final People people;
+  private final Users users;
   private final Workloads workloads;
   private final HostListener hosts;
 
-  /// @param protections what of the operator's shell is kept
+  /// @param safeguards what of the operator's shell is kept
   /// @param plan what is to happen at single writes of operators
   /// @param decisions told of each decision
   /// @param hosts told of each run of a stage
   World(
       Scenario scenario,
-      Protections protections,
+      Safeguards safeguards,
       WritePlan plan,
       DecisionListener decisions,
       HostListener hosts) {
     this.scenario = scenario;
     this.hosts = hosts;
-    ScenarioFaults faults = new ScenarioFaults(scenario, agenda, counts);
+    ScenarioFaults faults = new ScenarioFaults(scenario, queue, counts);
     AdmissionRules admission = new AdmissionRules();
-    cluster = new VirtualCluster(agenda, faults, counts, admission);
+    cluster = new VirtualCluster(queue, faults, counts, admission);
     admission.connect(cluster.server());
     operators =
         new Operators(
-            new Surroundings(
-                agenda, cluster.server(), cluster.podBudgets(), faults, counts, origin),
-            settings(scenario.settings(), protections),
-            new Dice(scenario.seed()).part("operators"),
+            new Environment(queue, cluster.server(), cluster.podBudgets(), faults, counts, origin),
+            settings(scenario.settings(), safeguards),
+            new SeededRandom(scenario.seed()).part("operators"),
             plan,
             decisions);
     scenario.workloads().stream()
@@ -75,11 +74,11 @@ public final class World {
         .forEach(each -> cluster.podBudgets().put(each.app(), each.needed()));
     workloads =
         new Workloads(
-            agenda,
+            queue,
             cluster.server(),
-            new Dice(scenario.seed()).part("workloads"),
+            new SeededRandom(scenario.seed()).part("workloads"),
             scenario.workloads());
-    people = new People(scenario, cluster, this::addMachine, operators, agenda, counts);
+    users = new Users(scenario, cluster, this::addMachine, operators, queue, counts);
   }
 
   /// Puts everything down that the scenario has, but for what happens at its calm.
@@ -87,7 +86,7 @@ public final class World {
     scenario
         .nodes()
         .forEach(node -> addMachine(node.name(), Map.of("zone", node.zone()), List.of()));
-    people.begin();
+    users.begin();
     workloads.start();
     operators.start();
   }
@@ -96,8 +95,8 @@ public final class World {
     return scenario;
   }
 
-  Agenda agenda() {
-    return agenda;
+  EventQueue queue() {
+    return queue;
   }
 
   WriteOrigin origin() {
@@ -116,23 +115,23 @@ public final class World {
     return operators;
   }
 
-  People people() {
-    return people;
+  Users users() {
+    return users;
   }
 
   /// Everything is put right.
   void calm() {
-    people.calm();
+    users.calm();
     workloads.calm();
     cluster.podBudgets().calm();
     if (!scenario.workloads().isEmpty()) {
-      people.uncordon();
+      users.uncordon();
     }
   }
 
   /// Later, while it is not settled: what people do again and again until it is.
   void calmAgain() {
-    people.calmAgain();
+    users.calmAgain();
     workloads.calmAgain();
   }
 
@@ -142,7 +141,7 @@ public final class World {
     machine.host().listen((moment, run) -> hosts.happened(machine.name(), moment, run));
   }
 
-  private static OperatorSettings settings(Scenario.Settings of, Protections protections) {
+  private static OperatorSettings settings(Scenario.Settings of, Safeguards safeguards) {
     return new OperatorSettings(
         new EngineSettings(
             AGENT_IMAGE,
@@ -164,7 +163,7 @@ public final class World {
             "256Mi",
             RUNTIME_REQUIRED,
             true),
-        protections);
+        safeguards);
   }
 
   /// Told of runs of stages on hosts.

@@ -12,18 +12,18 @@ public sealed interface Disturbance {
   Duration from();
 
   /// Somebody or something does something once.
-  record Act(int id, Duration from, Deed deed) implements Disturbance {
+  record Act(int id, Duration from, UserAction action) implements Disturbance {
     @Override
     public String toString() {
-      return "#%d at %s: %s".formatted(id, Shown.span(from), deed);
+      return "#%d at %s: %s".formatted(id, Shown.span(from), action);
     }
   }
 
   /// Something goes wrong for a while.
-  record Spell(int id, Duration from, Duration to, Trouble trouble) implements Disturbance {
+  record FaultWindow(int id, Duration from, Duration to, Fault fault) implements Disturbance {
     @Override
     public String toString() {
-      return "#%d from %s to %s: %s".formatted(id, Shown.span(from), Shown.span(to), trouble);
+      return "#%d from %s to %s: %s".formatted(id, Shown.span(from), Shown.span(to), fault);
     }
   }
 }

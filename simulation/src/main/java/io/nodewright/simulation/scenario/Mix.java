@@ -1,6 +1,6 @@
 package io.nodewright.simulation.scenario;
 
-import io.nodewright.simulation.chance.Dice;
+import io.nodewright.simulation.random.SeededRandom;
 
 /// Of what kind the scenarios of a run of seeds are.
 public enum Mix {
@@ -48,17 +48,17 @@ public enum Mix {
   /// The scenario of a seed.
   public Scenario scenario(long seed) {
     return switch (this) {
-      case ALL -> ScenarioMaker.of(seed);
-      case INTERRUPTS -> ScenarioMaker.interrupting(seed, size(seed));
-      case ROLLOUTS -> ScenarioMaker.rollingOut(seed, size(seed));
-      case BUDGETS -> ScenarioMaker.underBudget(seed, size(seed));
-      case BOTH -> ScenarioMaker.withBoth(seed, size(seed));
+      case ALL -> ScenarioGenerator.of(seed);
+      case INTERRUPTS -> ScenarioGenerator.interrupting(seed, size(seed));
+      case ROLLOUTS -> ScenarioGenerator.rollingOut(seed, size(seed));
+      case BUDGETS -> ScenarioGenerator.underBudget(seed, size(seed));
+      case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }
 
   /// How much there is in the scenario of a seed; far cheaper than the scenario.
   public Size size(long seed) {
-    Size size = Size.of(new Dice(seed));
+    Size size = Size.of(new SeededRandom(seed));
     return (this == INTERRUPTS || this == BUDGETS) && size == Size.LARGE ? Size.MEDIUM : size;
   }
 }

@@ -1,6 +1,5 @@
 package io.nodewright.simulation.scenario;
 
-import io.nodewright.simulation.chance.Dice;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.PodFacts;
@@ -11,77 +10,79 @@ import io.nodewright.simulation.fault.StepFacts;
 import io.nodewright.simulation.fault.StepFate;
 import io.nodewright.simulation.fault.WatchFacts;
 import io.nodewright.simulation.fault.WatchFate;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.random.SeededRandom;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The troubles of a scenario as answers to what the cluster asks. Luck is diced for each trouble
-/// and each thing asked about, so that one trouble less leaves the others as they were.
+/// Turns a scenario's faults into the cluster's [FaultPlan]. Each fault draws its own random
+/// numbers, so removing one leaves the others unchanged.
 public final class ScenarioFaults implements FaultPlan {
 
   private static final Duration GIVES_UP = Duration.ofSeconds(4);
 
-  private final List<Disturbance.Spell> spells;
+  private final List<Disturbance.FaultWindow> windows;
   private final Instant begin;
   private final Instant calm;
-  private final Dice dice;
+  private final SeededRandom random;
   private final FaultCounts counts;
-  private final Agenda agenda;
+  private final EventQueue queue;
 
-  /// @param agenda of the run, which is at its beginning
-  /// @param counts told of troubles that the cluster itself does not count
-  public ScenarioFaults(Scenario scenario, Agenda agenda, FaultCounts counts) {
-    this.agenda = agenda;
-    this.spells =
+  /// @param queue of the run, which is at its beginning
+  /// @param counts told of faults that the cluster itself does not count
+  public ScenarioFaults(Scenario scenario, EventQueue queue, FaultCounts counts) {
+    this.queue = queue;
+    this.windows =
         scenario.disturbances().stream()
-            .filter(Disturbance.Spell.class::isInstance)
-            .map(Disturbance.Spell.class::cast)
+            .filter(Disturbance.FaultWindow.class::isInstance)
+            .map(Disturbance.FaultWindow.class::cast)
             .toList();
-    this.begin = agenda.now();
+    this.begin = queue.now();
     this.calm = begin.plus(scenario.calm());
-    this.dice = new Dice(scenario.seed()).part("luck");
+    this.random = new SeededRandom(scenario.seed()).part("luck");
     this.counts = counts;
   }
 
   @Override
   public RequestFate request(RequestFacts request) {
-    Duration there = Duration.ofMillis(2 + dice.roll(8, "there", request.who(), request.number()));
-    Duration back = Duration.ofMillis(1 + dice.roll(4, "back", request.who(), request.number()));
-    for (Disturbance.Spell spell : spells) {
-      if (!on(spell, request.at())) {
+    Duration there =
+        Duration.ofMillis(2 + random.roll(8, "there", request.who(), request.number()));
+    Duration back = Duration.ofMillis(1 + random.roll(4, "back", request.who(), request.number()));
+    for (Disturbance.FaultWindow window : windows) {
+      if (!on(window, request.at())) {
         continue;
       }
-      Object[] keys = {spell.id(), request.who(), request.number()};
-      switch (spell.trouble()) {
-        case Trouble.SlowApi(Duration most) -> {
-          there = there.plus(dice.between(Duration.ZERO, most, "slow", keys));
+      Object[] keys = {window.id(), request.who(), request.number()};
+      switch (window.fault()) {
+        case Fault.SlowApi(Duration most) -> {
+          there = there.plus(random.between(Duration.ZERO, most, "slow", keys));
           counts.fired("slow request");
         }
-        case Trouble.ApiErrors(double share, int code) -> {
-          if (dice.happens(share, "error", keys)) {
+        case Fault.ApiErrors(double share, int code) -> {
+          if (random.happens(share, "error", keys)) {
             return new RequestFate.Refused(there.plus(back), code);
           }
         }
-        case Trouble.Outage() -> {
+        case Fault.Outage() -> {
           return new RequestFate.NeverArrived(GIVES_UP);
         }
-        case Trouble.LostAnswers(double share) -> {
-          if (request.writes() && dice.happens(share, "lost answer", keys)) {
+        case Fault.LostAnswers(double share) -> {
+          if (request.writes() && random.happens(share, "lost answer", keys)) {
             return new RequestFate.AnswerLost(there, GIVES_UP);
           }
         }
-        case Trouble.LostRequests(double share) -> {
-          if (dice.happens(share, "lost request", keys)) {
+        case Fault.LostRequests(double share) -> {
+          if (random.happens(share, "lost request", keys)) {
             return new RequestFate.NeverArrived(GIVES_UP);
           }
         }
-        case Trouble.Conflicts(String kind, String name, double share) -> {
+        case Fault.Conflicts(String kind, String name, double share) -> {
           if (request.verb().equals("patch")
               && request.kind().equals(kind)
               && isFor(name, request.name())
-              && dice.happens(share, "conflict", keys)) {
+              && random.happens(share, "conflict", keys)) {
             counts.fired("conflict on a chosen object");
             return new RequestFate.Refused(there.plus(back), 409);
           }
@@ -94,49 +95,49 @@ public final class ScenarioFaults implements FaultPlan {
 
   @Override
   public WatchFate watch(WatchFacts change) {
-    for (Disturbance.Spell spell : spells) {
-      if (!on(spell, change.at())) {
+    for (Disturbance.FaultWindow window : windows) {
+      if (!on(window, change.at())) {
         continue;
       }
-      Object[] keys = {spell.id(), change.subscriber(), change.version()};
-      switch (spell.trouble()) {
-        case Trouble.LateWatches(String kind, Duration most) when isFor(kind, change.kind()) -> {
+      Object[] keys = {window.id(), change.subscriber(), change.version()};
+      switch (window.fault()) {
+        case Fault.LateWatches(String kind, Duration most) when isFor(kind, change.kind()) -> {
           counts.fired("watch late");
-          return new WatchFate.Delivered(dice.between(Duration.ZERO, most, "late", keys));
+          return new WatchFate.Delivered(random.between(Duration.ZERO, most, "late", keys));
         }
-        case Trouble.MergedWatches(String kind, Duration lag) when isFor(kind, change.kind()) -> {
+        case Fault.MergedWatches(String kind, Duration lag) when isFor(kind, change.kind()) -> {
           return new WatchFate.Merged(lag);
         }
-        case Trouble.RedeliveredWatches(String kind, Duration again)
-            when isFor(kind, change.kind()) && dice.happens(0.3, "again", keys) -> {
+        case Fault.RedeliveredWatches(String kind, Duration again)
+            when isFor(kind, change.kind()) && random.happens(0.3, "again", keys) -> {
           return new WatchFate.Redelivered(Duration.ofMillis(2), again);
         }
-        case Trouble.BrokenWatches(String kind, double share, Duration until, boolean empty)
-            when isFor(kind, change.kind()) && dice.happens(share, "breaks", keys) -> {
+        case Fault.BrokenWatches(String kind, double share, Duration until, boolean empty)
+            when isFor(kind, change.kind()) && random.happens(share, "breaks", keys) -> {
           return new WatchFate.Broken(until, empty);
         }
         default -> {}
       }
     }
     return new WatchFate.Delivered(
-        Duration.ofMillis(2 + dice.roll(20, "lag", change.subscriber(), change.version())));
+        Duration.ofMillis(2 + random.roll(20, "lag", change.subscriber(), change.version())));
   }
 
   @Override
   public PodFate pod(PodFacts pod) {
-    for (Disturbance.Spell spell : spells) {
-      if (!on(spell, pod.at())) {
+    for (Disturbance.FaultWindow window : windows) {
+      if (!on(window, pod.at())) {
         continue;
       }
-      switch (spell.trouble()) {
-        case Trouble.PodsRefused(String node, double share, String reason)
+      switch (window.fault()) {
+        case Fault.PodsRefused(String node, double share, String reason)
             when isFor(node, pod.node())
-                && dice.happens(share, "refuses", spell.id(), pod.uid()) -> {
+                && random.happens(share, "refuses", window.id(), pod.uid()) -> {
           return new PodFate.Refused(Duration.ofMillis(150), reason);
         }
-        case Trouble.PodsIgnored(String node, double share)
+        case Fault.PodsIgnored(String node, double share)
             when isFor(node, pod.node())
-                && dice.happens(share, "ignores", spell.id(), pod.uid()) -> {
+                && random.happens(share, "ignores", window.id(), pod.uid()) -> {
           return new PodFate.NeverAcknowledged();
         }
         default -> {}
@@ -147,18 +148,18 @@ public final class ScenarioFaults implements FaultPlan {
 
   @Override
   public boolean imageThere(PodFacts pod, String image, int pull) {
-    return spells.stream()
+    return windows.stream()
         .noneMatch(
-            spell ->
-                on(spell, pod.at())
-                    && spell.trouble() instanceof Trouble.ImageMissing(String part)
+            window ->
+                on(window, pod.at())
+                    && window.fault() instanceof Fault.ImageMissing(String part)
                     && image.contains(part));
   }
 
   @Override
   public StepFate step(StepFacts step) {
     Duration takes =
-        dice.between(
+        random.between(
             Duration.ofMillis(100),
             Duration.ofMillis(2_500),
             "takes",
@@ -167,28 +168,28 @@ public final class ScenarioFaults implements FaultPlan {
             step.stage(),
             step.step(),
             step.earlier());
-    for (Disturbance.Spell spell : spells) {
-      if (!on(spell, step.at())) {
+    for (Disturbance.FaultWindow window : windows) {
+      if (!on(window, step.at())) {
         continue;
       }
-      switch (spell.trouble()) {
-        case Trouble.SlowSteps(String node, Duration most) when isFor(node, step.node()) -> {
+      switch (window.fault()) {
+        case Fault.SlowSteps(String node, Duration most) when isFor(node, step.node()) -> {
           counts.fired("slow step");
           takes =
               takes.plus(
-                  dice.between(Duration.ZERO, most, "slow", spell.id(), step.node(), step.at()));
+                  random.between(Duration.ZERO, most, "slow", window.id(), step.node(), step.at()));
         }
-        case Trouble.StepGoesWrong wrong when isFor(wrong, step) -> {
+        case Fault.StepGoesWrong wrong when isFor(wrong, step) -> {
           Optional<StepFate> fate = fate(wrong.how(), step.step(), takes);
           if (fate.isPresent()) {
             return fate.get();
           }
         }
-        case Trouble.NodesFail(String nodeWright, String version, double share)
+        case Fault.NodesFail(String nodeWright, String version, double share)
             when step.step() == StepFacts.Step.WORK
                 && nodeWright.equals(step.nodeWright())
                 && isFor(version, step.version())
-                && dice.happens(share, "node fails", spell.id(), step.node()) -> {
+                && random.happens(share, "node fails", window.id(), step.node()) -> {
           counts.fired("node fails by luck");
           return new StepFate.Exits(takes, 1);
         }
@@ -200,15 +201,15 @@ public final class ScenarioFaults implements FaultPlan {
 
   @Override
   public boolean stuckTerminating(PodFacts pod) {
-    return spells.stream()
+    return windows.stream()
         .anyMatch(
-            spell ->
-                on(spell, pod.at())
-                    && spell.trouble() instanceof Trouble.PodsStuck(String node)
+            window ->
+                on(window, pod.at())
+                    && window.fault() instanceof Fault.PodsStuck(String node)
                     && isFor(node, pod.node()));
   }
 
-  private static boolean isFor(Trouble.StepGoesWrong wrong, StepFacts step) {
+  private static boolean isFor(Fault.StepGoesWrong wrong, StepFacts step) {
     return step.earlier() < wrong.times()
         && wrong.nodeWright().equals(step.nodeWright())
         && wrong.name().equals(step.packageName())
@@ -216,7 +217,7 @@ public final class ScenarioFaults implements FaultPlan {
         && isFor(wrong.node(), step.node());
   }
 
-  private static Optional<StepFate> fate(Trouble.Wrong how, StepFacts.Step step, Duration takes) {
+  private static Optional<StepFate> fate(Fault.Wrong how, StepFacts.Step step, Duration takes) {
     return switch (how) {
       case WORK_FAILS -> only(step, StepFacts.Step.WORK, new StepFate.Exits(takes, 1));
       case INTERRUPT_FAILS -> only(step, StepFacts.Step.INTERRUPT, new StepFate.Exits(takes, 1));
@@ -235,9 +236,9 @@ public final class ScenarioFaults implements FaultPlan {
     return step == wanted ? Optional.of(fate) : Optional.empty();
   }
 
-  private boolean on(Disturbance.Spell spell, Instant at) {
-    return !at.isBefore(begin.plus(spell.from()))
-        && at.isBefore(begin.plus(spell.to()))
+  private boolean on(Disturbance.FaultWindow window, Instant at) {
+    return !at.isBefore(begin.plus(window.from()))
+        && at.isBefore(begin.plus(window.to()))
         && at.isBefore(calm);
   }
 
@@ -248,10 +249,9 @@ public final class ScenarioFaults implements FaultPlan {
   @Override
   public String podCreationRefused(String job) {
     boolean forbidden =
-        spells.stream()
+        windows.stream()
             .anyMatch(
-                spell ->
-                    spell.trouble() instanceof Trouble.PodsForbidden && on(spell, agenda.now()));
+                window -> window.fault() instanceof Fault.PodsForbidden && on(window, queue.now()));
     if (forbidden) {
       counts.fired("pod creation forbidden");
     }

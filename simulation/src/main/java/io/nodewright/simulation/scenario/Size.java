@@ -1,6 +1,6 @@
 package io.nodewright.simulation.scenario;
 
-import io.nodewright.simulation.chance.Dice;
+import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,18 +19,18 @@ public enum Size {
   private static final int MEDIUM_IN = 10;
   private static final int TINY_IN = 6;
 
-  static Size of(Dice dice) {
-    if (dice.roll(LARGE_IN, "large") == 0) {
+  static Size of(SeededRandom random) {
+    if (random.roll(LARGE_IN, "large") == 0) {
       return LARGE;
     }
-    if (dice.roll(MEDIUM_IN, "medium") == 0) {
+    if (random.roll(MEDIUM_IN, "medium") == 0) {
       return MEDIUM;
     }
-    return dice.roll(TINY_IN, "tiny") == 0 ? TINY : SMALL;
+    return random.roll(TINY_IN, "tiny") == 0 ? TINY : SMALL;
   }
 
-  int nodes(Dice dice) {
-    return dice.pick(
+  int nodes(SeededRandom random) {
+    return random.pick(
         switch (this) {
           case TINY -> List.of(1, 1, 2);
           case SMALL -> List.of(3, 3, 3, 4, 5);
@@ -40,8 +40,8 @@ public enum Size {
         "nodes");
   }
 
-  int nodeWrights(Dice dice) {
-    return dice.pick(
+  int nodeWrights(SeededRandom random) {
+    return random.pick(
         switch (this) {
           case TINY -> List.of(1);
           case SMALL, MEDIUM -> List.of(1, 1, 2, 2, 2, 2, 2, 3);
@@ -50,8 +50,8 @@ public enum Size {
         "n");
   }
 
-  int packages(Dice dice, int nodeWright) {
-    return dice.pick(
+  int packages(SeededRandom random, int nodeWright) {
+    return random.pick(
         switch (this) {
           case TINY -> List.of(1, 2, 3, 4);
           case SMALL, MEDIUM -> List.of(1, 1, 1, 2);
@@ -62,15 +62,15 @@ public enum Size {
   }
 
   /// How long it is disturbed.
-  Duration calm(Dice dice) {
+  Duration calm(SeededRandom random) {
     return switch (this) {
-      case TINY -> dice.between(Duration.ofSeconds(20), Duration.ofMinutes(2), "calm");
-      case SMALL -> dice.between(Duration.ofMinutes(1), Duration.ofMinutes(3), "calm");
-      case MEDIUM, LARGE -> dice.between(Duration.ofMinutes(2), Duration.ofMinutes(6), "calm");
+      case TINY -> random.between(Duration.ofSeconds(20), Duration.ofMinutes(2), "calm");
+      case SMALL -> random.between(Duration.ofMinutes(1), Duration.ofMinutes(3), "calm");
+      case MEDIUM, LARGE -> random.between(Duration.ofMinutes(2), Duration.ofMinutes(6), "calm");
     };
   }
 
-  int deeds(Dice dice) {
+  int actions(SeededRandom random) {
     int bound =
         switch (this) {
           case TINY -> 4;
@@ -78,16 +78,16 @@ public enum Size {
           case MEDIUM -> 9;
           case LARGE -> 24;
         };
-    return dice.roll(8, "calm run") == 0 ? 0 : dice.roll(bound, "deeds");
+    return random.roll(8, "calm run") == 0 ? 0 : random.roll(bound, "deeds");
   }
 
-  int troubles(Dice dice) {
+  int faults(SeededRandom random) {
     int bound =
         switch (this) {
           case TINY -> 3;
           case SMALL -> 4;
           case MEDIUM, LARGE -> 6;
         };
-    return dice.roll(5, "fair weather") == 0 ? 0 : dice.roll(bound, "troubles");
+    return random.roll(5, "fair weather") == 0 ? 0 : random.roll(bound, "troubles");
   }
 }

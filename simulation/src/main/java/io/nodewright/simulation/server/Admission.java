@@ -11,10 +11,10 @@ public interface Admission {
   /// Allows everything.
   Admission OPEN = (_, _, _) -> {};
 
-  /// Lets the write pass, or not.
+  /// Admits or rejects a write.
   ///
   /// @param before null on creation
   /// @param after null on deletion
-  /// @throws ApiFailure when it is refused, usually with 403 or 422
+  /// @throws ApiFailure if it is rejected, usually with 403 or 422
   void check(Kind<?> kind, @Nullable HasMetadata before, @Nullable HasMetadata after);
 }

@@ -1,7 +1,7 @@
 package io.nodewright.simulation.server;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The API server with its store. Every operation is immediate, at the agenda's time; its clients
-/// add latency and faults.
+/// The API server with its store. Every operation is immediate, at the event queue's time; its
+/// clients add latency and faults.
 ///
 /// What holds: each stored change makes one resource version, from one counter for all objects; a
 /// write that changes nothing makes none and is told to nobody. Names are unique in a kind. An
 /// object is never changed in place: what `get` gives stays as it is.
 public final class ApiServer {
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final Map<Kind<?>, Shelf<?>> shelves = new LinkedHashMap<>();
   private final List<Consumer<Change<?>>> observers = new ArrayList<>();
   private final EventLog events = new EventLog();
@@ -30,12 +30,12 @@ public final class ApiServer {
   /// An empty one.
   ///
   /// @param admission asked before each write of metadata or spec
-  public ApiServer(Agenda agenda, Admission admission) {
-    this.agenda = agenda;
+  public ApiServer(EventQueue queue, Admission admission) {
+    this.queue = queue;
     for (Kind<?> kind : Kind.ALL) {
       shelves.put(kind, new Shelf<>());
     }
-    this.writes = new Writes(this, agenda, admission);
+    this.writes = new Writes(this, queue, admission);
   }
 
   /// The same server, as `who` uses it: that name stands in [Change#who()].
@@ -64,7 +64,7 @@ public final class ApiServer {
   }
 
   /// Tells of every change of a kind from now on, in order. Called within the write: whoever wants
-  /// to write in turn puts that on the agenda.
+  /// to write in turn puts that on the event queue.
   public <T extends HasMetadata> Subscription subscribe(
       Kind<T> kind, Consumer<Change<T>> listener) {
     List<Consumer<Change<T>>> listeners = shelf(kind).listeners;
@@ -106,7 +106,7 @@ public final class ApiServer {
     } else {
       shelf.byName.put(name, after);
     }
-    Change<T> change = new Change<>(number, agenda.now(), who, kind, name, before, after);
+    Change<T> change = new Change<>(number, queue.now(), who, kind, name, before, after);
     observers.forEach(observer -> observer.accept(change));
     // A listener may come or go meanwhile.
     List.copyOf(shelf.listeners).forEach(listener -> listener.accept(change));

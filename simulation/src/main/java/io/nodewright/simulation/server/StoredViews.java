@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// How stored objects read, made once for all who look: each process of the operator, the truth and
-/// every invariant. Stored objects never change, so the object itself is the key.
+/// How stored objects read, made once for all who look: each process of the operator, the cluster
+/// state and every invariant. Stored objects never change, so the object itself is the key.
 public final class StoredViews {
 
   private final Views<NodeWright, NodeWrightView> nodeWrights =
@@ -47,7 +47,7 @@ public final class StoredViews {
     return attempts.of(stored);
   }
 
-  /// Of each object the two versions read last: changes are judged by the one before and the one
+  /// Of each object the two versions read last: changes are checked by the one before and the one
   /// after.
   private static final class Views<T extends HasMetadata, V> {
 

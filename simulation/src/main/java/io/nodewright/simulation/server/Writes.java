@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.api.value.Absent;
 import io.nodewright.api.value.Times;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,12 +26,12 @@ final class Writes {
   private static final long DEFAULT_GRACE = 30;
 
   private final ApiServer server;
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final Admission admission;
 
-  Writes(ApiServer server, Agenda agenda, Admission admission) {
+  Writes(ApiServer server, EventQueue queue, Admission admission) {
     this.server = server;
-    this.agenda = agenda;
+    this.queue = queue;
     this.admission = admission;
   }
 
@@ -46,7 +46,7 @@ final class Writes {
       throw ApiFailure.exists(kind, name);
     }
     meta.setUid(server.nextUid());
-    meta.setCreationTimestamp(Times.text(agenda.now()));
+    meta.setCreationTimestamp(Times.text(queue.now()));
     meta.setDeletionTimestamp(null);
     meta.setDeletionGracePeriodSeconds(null);
     meta.setGeneration(kind.countsGenerations() ? 1L : null);
@@ -102,13 +102,13 @@ final class Writes {
       return Optional.empty();
     }
     if (meta.getDeletionTimestamp() == null) {
-      meta.setDeletionTimestamp(Times.text(agenda.now().plusSeconds(grace)));
+      meta.setDeletionTimestamp(Times.text(queue.now().plusSeconds(grace)));
       meta.setDeletionGracePeriodSeconds(grace);
       if (kind.countsGenerations()) {
         meta.setGeneration(meta.getGeneration() + 1);
       }
     } else if (grace < Objects.requireNonNullElse(meta.getDeletionGracePeriodSeconds(), 0L)) {
-      meta.setDeletionTimestamp(Times.text(agenda.now().plusSeconds(grace)));
+      meta.setDeletionTimestamp(Times.text(queue.now().plusSeconds(grace)));
       meta.setDeletionGracePeriodSeconds(grace);
     }
     return Optional.of(commit(who, kind, stored, next));

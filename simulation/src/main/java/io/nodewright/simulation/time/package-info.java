@@ -1,4 +1,4 @@
-/// Virtual time: an agenda of events that runs one at a time, and clocks that may be wrong.
+/// Virtual time: a queue that runs one event at a time, and coroutines for blocking code.
 @NullMarked
 package io.nodewright.simulation.time;
 

@@ -34,45 +34,37 @@ final class DisturbanceRows {
   static final List<Row> ALL =
       List.of(
           new Row(
-              "03 §12.1 JA1 an evicted Pod is disrupted, replaced and not counted",
+              "JA1 an evicted Pod is disrupted, replaced and not counted",
               DisturbanceRows::evicted),
           new Row(
-              "03 §17 a Pod deleted by a person is counted and replaced",
-              DisturbanceRows::deletedByHand),
+              "a Pod deleted by a person is counted and replaced", DisturbanceRows::deletedByHand),
           new Row(
-              "03 §6 podReplacementPolicy Failed: no Pod while another is terminating",
+              "podReplacementPolicy Failed: no Pod while another is terminating",
               DisturbanceRows::replacedWhenFailed),
           new Row(
-              "03 §16 a suspended Job's Pod is let go before it is deleted",
+              "a suspended Job's Pod is let go before it is deleted",
               DisturbanceRows::suspendedReleases),
           new Row(
-              "03 §17 a NoExecute taint that is not tolerated disrupts the Pod",
-              DisturbanceRows::taint),
+              "a NoExecute taint that is not tolerated disrupts the Pod", DisturbanceRows::taint),
+          new Row("a finite toleration ends in a disruption", DisturbanceRows::finiteToleration),
           new Row(
-              "03 §17 a finite toleration ends in a disruption", DisturbanceRows::finiteToleration),
-          new Row(
-              "03 §5 a Job deleted foreground keeps its name until its Pods are gone",
+              "a Job deleted foreground keeps its name until its Pods are gone",
               DisturbanceRows::foreground),
+          new Row("foreground deletion ends the running Pod", DisturbanceRows::foregroundRunning),
           new Row(
-              "03 §5 foreground deletion ends the running Pod", DisturbanceRows::foregroundRunning),
-          new Row(
-              "03 §5 a Job deleted in the background frees its name at once",
+              "a Job deleted in the background frees its name at once",
               DisturbanceRows::background),
-          new Row("03 §17 an orphaned Job leaves its Pod", DisturbanceRows::orphaned),
+          new Row("an orphaned Job leaves its Pod", DisturbanceRows::orphaned),
+          new Row("deleting an archived attempt changes no count", DisturbanceRows::archiveDeleted),
+          new Row("what a deleted NodeWright owned is collected", DisturbanceRows::ownerDeleted),
           new Row(
-              "03 §12.2 deleting an archived attempt changes no count",
-              DisturbanceRows::archiveDeleted),
-          new Row(
-              "03 §11.6 what a deleted NodeWright owned is collected",
-              DisturbanceRows::ownerDeleted),
-          new Row(
-              "03 §11.6 what is created for an owner that is gone is collected",
+              "what is created for an owner that is gone is collected",
               DisturbanceRows::ownerGoneBefore),
           new Row(
-              "03 §11.6 a NodeWright deleted foreground goes after its Jobs",
+              "a NodeWright deleted foreground goes after its Jobs",
               DisturbanceRows::ownerForeground),
           new Row(
-              "03 §17 Pods of a deleted node are collected as disrupted, a minute later",
+              "Pods of a deleted node are collected as disrupted, a minute later",
               DisturbanceRows::nodeDeleted));
 
   private static Watched hanging(JobWorld world, String what, int limit) {

@@ -28,47 +28,34 @@ final class JobRows {
   static final List<Row> ALL =
       List.of(
           new Row(
-              "03 §11.3 a Job whose Pod succeeds meets its criteria, then is Complete",
-              JobRows::completes),
-          new Row("03 §6 past its retries a Job is Failed by BackoffLimitExceeded", JobRows::fails),
-          new Row("03 §14 pauses between attempts are 10 s, then 20 s", JobRows::pauses),
+              "a Job whose Pod succeeds meets its criteria, then is Complete", JobRows::completes),
+          new Row("past its retries a Job is Failed by BackoffLimitExceeded", JobRows::fails),
+          new Row("pauses between attempts are 10 s, then 20 s", JobRows::pauses),
           new Row(
-              "03 §14 the pause counts from the beginning of an attempt whose init container failed",
+              "the pause counts from the beginning of an attempt whose init container failed",
               JobRows::pauseOfLongRun),
           new Row(
-              "03 §14 a Pod past its own deadline fails in place and is retried",
-              JobRows::podDeadline),
+              "a Pod past its own deadline fails in place and is retried", JobRows::podDeadline),
           new Row(
-              "03 §14 a Job past its deadline loses its Pod and is Failed by DeadlineExceeded",
+              "a Job past its deadline loses its Pod and is Failed by DeadlineExceeded",
               JobRows::jobDeadline),
+          new Row("a failing Job is FailureTarget until its Pods are gone", JobRows::failureTarget),
+          new Row("an interrupt is restarted in place until it succeeds", JobRows::restartsInPlace),
           new Row(
-              "03 §11.3 a failing Job is FailureTarget until its Pods are gone",
-              JobRows::failureTarget),
+              "JI6 a lowered backoffLimit ends a Job by its restarts", JobRows::endedByRestarts),
           new Row(
-              "03 §9 an interrupt is restarted in place until it succeeds",
-              JobRows::restartsInPlace),
+              "JI7 with allowance 0 the first restart ends the Job", JobRows::endedByFirstRestart),
+          new Row("Pods that the kubelet refuses spend the budget", JobRows::refused),
+          new Row("suspending takes the Pods away and counts no failure", JobRows::suspend),
+          new Row("resuming starts the clock anew", JobRows::resumeClock),
+          new Row("a Job created suspended has no Pod and no clock", JobRows::createdSuspended),
+          new Row("the retry budget survives a pause", JobRows::budgetSurvivesPause),
+          new Row("a finished Job is deleted when its time to live is over", JobRows::timeToLive),
+          new Row("a time to live set later counts from the finish", JobRows::lateTimeToLive),
           new Row(
-              "03 §13 JI6 a lowered backoffLimit ends a Job by its restarts",
-              JobRows::endedByRestarts),
-          new Row(
-              "03 §13 JI7 with allowance 0 the first restart ends the Job",
-              JobRows::endedByFirstRestart),
-          new Row("03 §17 Pods that the kubelet refuses spend the budget", JobRows::refused),
-          new Row("03 §16 suspending takes the Pods away and counts no failure", JobRows::suspend),
-          new Row("03 §14 resuming starts the clock anew", JobRows::resumeClock),
-          new Row(
-              "03 §16 a Job created suspended has no Pod and no clock", JobRows::createdSuspended),
-          new Row("03 §16 the retry budget survives a pause", JobRows::budgetSurvivesPause),
-          new Row(
-              "03 §15 a finished Job is deleted when its time to live is over",
-              JobRows::timeToLive),
-          new Row(
-              "03 §15 a time to live set later counts from the finish", JobRows::lateTimeToLive),
-          new Row(
-              "03 §6 suspend, TTL and backoffLimit can be changed, the template cannot",
+              "suspend, TTL and backoffLimit can be changed, the template cannot",
               JobRows::mutable),
-          new Row(
-              "03 §11.2 a Job's generation counts changes of its spec alone", JobRows::generation));
+          new Row("a Job's generation counts changes of its spec alone", JobRows::generation));
 
   private static void completes(JobWorld world) {
     Watched job =

@@ -15,7 +15,7 @@ import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import java.util.Map;
 
-/// Objects in the shape that contract 03 gives them, small.
+/// Small objects shaped like those that the operator creates.
 final class Objects {
 
   static final String NAMESPACE = "default";

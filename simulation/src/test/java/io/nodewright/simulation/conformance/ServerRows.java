@@ -46,34 +46,25 @@ final class ServerRows {
               "LW2 a merge patch that names another version is a conflict: 409",
               ServerRows::otherVersion),
           new Row(
-              "02 §2.3 node conditions merge by type, and another UID is refused",
-              ServerRows::conditions),
+              "node conditions merge by type, and another UID is refused", ServerRows::conditions),
           new Row("LW2 a patch that changes nothing makes no version", ServerRows::noChange),
+          new Row("a deletion that names another UID is a conflict: 409", ServerRows::deleteOther),
+          new Row("a name that is taken: 409 AlreadyExists", ServerRows::taken),
+          new Row("an object with a finalizer goes when the finalizer does", ServerRows::finalizer),
           new Row(
-              "03 §5 a deletion that names another UID is a conflict: 409",
-              ServerRows::deleteOther),
-          new Row("03 §11.1 a name that is taken: 409 AlreadyExists", ServerRows::taken),
-          new Row(
-              "02 §5 an object with a finalizer goes when the finalizer does",
-              ServerRows::finalizer),
-          new Row(
-              "01 §4.1 generation counts spec changes and the deletion, not metadata or status",
+              "generation counts spec changes and the deletion, not metadata or status",
               ServerRows::generation),
           new Row(
-              "01 §4.1 a status write leaves the spec, and an object write the status",
-              ServerRows::parts),
-          new Row("03 §3 a label value of 64 characters is refused: 422", ServerRows::longLabel),
+              "a status write leaves the spec, and an object write the status", ServerRows::parts),
+          new Row("a label value of 64 characters is refused: 422", ServerRows::longLabel),
           new Row(
               "V-size annotations of more than 256 KiB are refused: 422",
               ServerRows::largeAnnotations),
-          new Row("03 §10.1 a ConfigMap key with a slash is refused: 422", ServerRows::badKey),
-          new Row(
-              "03 §10.1 more than 1 MiB in a ConfigMap is refused: 422",
-              ServerRows::largeConfigMap),
+          new Row("a ConfigMap key with a slash is refused: 422", ServerRows::badKey),
+          new Row("more than 1 MiB in a ConfigMap is refused: 422", ServerRows::largeConfigMap),
           new Row("V-size a status that etcd does not take is refused", ServerRows::largeStatus),
-          new Row(
-              "03 §11.1 what is not there cannot be patched or deleted: 404", ServerRows::missing),
-          new Row("01 §0 a member that the schema does not know is dropped", ServerRows::pruned));
+          new Row("what is not there cannot be patched or deleted: 404", ServerRows::missing),
+          new Row("a member that the schema does not know is dropped", ServerRows::pruned));
 
   private static void testFails(JobWorld world) {
     String node = world.silentNode();

@@ -18,7 +18,7 @@ import io.nodewright.simulation.server.Deletion;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Part;
 import io.nodewright.simulation.server.PatchKind;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -33,12 +33,12 @@ final class VirtualWorld implements JobWorld {
 
   private static final Duration STEP = Duration.ofMillis(100);
 
-  private final Agenda agenda = new Agenda(Instant.parse("2026-01-01T00:00:00Z"));
+  private final EventQueue queue = new EventQueue(Instant.parse("2026-01-01T00:00:00Z"));
   private final Map<String, List<Run>> scripts = new HashMap<>();
   private final Map<String, Integer> runs = new HashMap<>();
   private final Map<String, String> refusals = new HashMap<>();
   private final VirtualCluster cluster =
-      new VirtualCluster(agenda, new Scripts(), new FaultCounts(), Admission.OPEN);
+      new VirtualCluster(queue, new Scripts(), new FaultCounts(), Admission.OPEN);
   private final ApiClient client = cluster.server().as("kubectl");
 
   VirtualWorld() {
@@ -112,14 +112,14 @@ final class VirtualWorld implements JobWorld {
 
   @Override
   public Answer evict(String pod) {
-    return Disruptions.evict(client, pod, agenda.now()) ? Answer.DONE : new Answer(404, "");
+    return Disruptions.evict(client, pod, queue.now()) ? Answer.DONE : new Answer(404, "");
   }
 
   @Override
   public void until(String what, Duration atMost, BooleanSupplier holds) {
-    Instant end = agenda.now().plus(atMost);
+    Instant end = queue.now().plus(atMost);
     while (!holds.getAsBoolean()) {
-      if (agenda.now().isAfter(end)) {
+      if (queue.now().isAfter(end)) {
         throw new AssertionError("not within " + atMost + ": " + what);
       }
       pass(STEP);
@@ -129,15 +129,15 @@ final class VirtualWorld implements JobWorld {
   @Override
   public void pass(Duration time) {
     boolean[] over = {false};
-    agenda.after(time, "pass", () -> over[0] = true);
-    while (!over[0] && agenda.step()) {
+    queue.after(time, "pass", () -> over[0] = true);
+    while (!over[0] && queue.step()) {
       // on
     }
   }
 
   @Override
   public Instant now() {
-    return agenda.now();
+    return queue.now();
   }
 
   private static Answer answer(Runnable request) {

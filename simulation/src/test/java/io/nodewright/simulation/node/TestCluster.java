@@ -20,7 +20,7 @@ import io.nodewright.simulation.server.Admission;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,9 +46,9 @@ final class TestCluster implements FaultPlan {
   List<String> lastTold = List.of();
   final List<String> reasons = new ArrayList<>();
 
-  private final Agenda agenda = new Agenda(Instant.parse("2026-01-01T00:00:00Z"));
+  private final EventQueue queue = new EventQueue(Instant.parse("2026-01-01T00:00:00Z"));
   private final VirtualCluster cluster =
-      new VirtualCluster(agenda, this, new FaultCounts(), Admission.OPEN);
+      new VirtualCluster(queue, this, new FaultCounts(), Admission.OPEN);
 
   TestCluster() {
     cluster.addMachine("n", Map.of());
@@ -199,18 +199,18 @@ final class TestCluster implements FaultPlan {
   }
 
   void until(BooleanSupplier holds) {
-    Instant end = agenda.now().plus(PATIENCE);
+    Instant end = queue.now().plus(PATIENCE);
     while (!holds.getAsBoolean()) {
-      if (agenda.now().isAfter(end) || !agenda.step()) {
-        throw new AssertionError("it does not come to pass; at " + agenda.now());
+      if (queue.now().isAfter(end) || !queue.step()) {
+        throw new AssertionError("it does not come to pass; at " + queue.now());
       }
     }
   }
 
   void pass(Duration time) {
-    Instant end = agenda.now().plus(time);
-    while (agenda.next().filter(at -> !at.isAfter(end)).isPresent()) {
-      agenda.step();
+    Instant end = queue.now().plus(time);
+    while (queue.next().filter(at -> !at.isAfter(end)).isPresent()) {
+      queue.step();
     }
   }
 

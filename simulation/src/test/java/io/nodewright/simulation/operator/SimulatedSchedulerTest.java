@@ -3,8 +3,8 @@ package io.nodewright.simulation.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.nodewright.simulation.chance.Dice;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.random.SeededRandom;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class SimulatedSchedulerTest {
-  private final Agenda agenda = new Agenda(Instant.EPOCH);
-  private final SimulatedScheduler scheduler = new SimulatedScheduler(agenda, new Dice(1));
+  private final EventQueue queue = new EventQueue(Instant.EPOCH);
+  private final SimulatedScheduler scheduler = new SimulatedScheduler(queue, new SeededRandom(1));
   private final List<String> log = new ArrayList<>();
 
   @Test
@@ -33,14 +33,14 @@ class SimulatedSchedulerTest {
   @Test
   void aFrozenProcessResumesLate() {
     scheduler.spawn(() -> sleep(2));
-    agenda.after(Duration.ofSeconds(1), "freeze", () -> scheduler.freeze(Instant.ofEpochSecond(7)));
+    queue.after(Duration.ofSeconds(1), "freeze", () -> scheduler.freeze(Instant.ofEpochSecond(7)));
     assertEquals(List.of("7 woke", "7 unwound"), run());
   }
 
   @Test
   void aKilledProcessNeverResumes() {
     scheduler.spawn(() -> sleep(2));
-    agenda.after(Duration.ofSeconds(1), "kill", scheduler::kill);
+    queue.after(Duration.ofSeconds(1), "kill", scheduler::kill);
     assertEquals(List.of("1 unwound"), run());
   }
 
@@ -64,8 +64,8 @@ class SimulatedSchedulerTest {
   }
 
   private List<String> run() {
-    while (agenda.next().isPresent()) {
-      agenda.step();
+    while (queue.next().isPresent()) {
+      queue.step();
     }
     return log;
   }

@@ -3,8 +3,8 @@ package io.nodewright.simulation.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.nodewright.simulation.invariant.Findings;
-import io.nodewright.simulation.mutant.Protection;
-import io.nodewright.simulation.mutant.Protections;
+import io.nodewright.simulation.mutant.Safeguard;
+import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Scenario;
 import java.util.EnumSet;
@@ -41,7 +41,7 @@ class MutantsTest {
       NODE_UID,                  LW2,          NODE_REPLACED_DURING_A_WRITE,
       FENCE,                     one-leader,   OLD_LEADER_KEEPS_RUNNING,
       JOB_UID,                   LW2,          FROZEN_LEADER_DELETES_A_JOB_LATE,
-      FIRST_LOOK,                LX4,          NEW_LEADER_HAS_A_STALE_JOB_CACHE,
+      INITIAL_SYNC,              LX4,          NEW_LEADER_HAS_A_STALE_JOB_CACHE,
       CONFIRMED_NODE,            V-once,       NEW_LEADER_HAS_A_STALE_NODE_CACHE,
       LOST_PODS,                 V-once,       JOB_DELETED_WHILE_ITS_POD_IS_STUCK,
       LEFT_PODS,                 V-once,       JOB_DELETED_BEFORE_ITS_POD_IS_SEEN,
@@ -65,10 +65,10 @@ class MutantsTest {
   @ParameterizedTest(name = "{1} is violated without {0} in {2}", quoteTextArguments = false)
   @CsvSource(textBlock = MUTANTS)
   void isCaught(
-      Protection disabled, String invariant, NamedScenario named, @Nullable Protection backup) {
-    Protections mutant =
-        backup == null ? Protections.without(disabled) : Protections.without(disabled, backup);
-    Protections control = backup == null ? Protections.ALL : Protections.without(backup);
+      Safeguard disabled, String invariant, NamedScenario named, @Nullable Safeguard backup) {
+    Safeguards mutant =
+        backup == null ? Safeguards.without(disabled) : Safeguards.without(disabled, backup);
+    Safeguards control = backup == null ? Safeguards.ALL : Safeguards.without(backup);
     Set<String> found = new TreeSet<>();
     for (int seed = 0; seed < TIMINGS; seed++) {
       Scenario scenario = named.withTiming(seed);
@@ -85,14 +85,16 @@ class MutantsTest {
   @Test
   void everySafeguardHasAMutant() {
     assertEquals(
-        EnumSet.allOf(Protection.class),
+        EnumSet.allOf(Safeguard.class),
         MUTANTS
             .lines()
-            .map(row -> Protection.valueOf(row.split(",", 2)[0]))
+            .map(row -> Safeguard.valueOf(row.split(",", 2)[0]))
             .collect(Collectors.toSet()));
   }
 
-  private static List<Findings.Violation> violations(Scenario scenario, Protections protections) {
-    return Run.of(scenario, protections, WritePlan.none(), new Chronicle()).findings().violations();
+  private static List<Findings.Violation> violations(Scenario scenario, Safeguards safeguards) {
+    return Run.of(scenario, safeguards, WritePlan.none(), new RunObserver())
+        .findings()
+        .violations();
   }
 }

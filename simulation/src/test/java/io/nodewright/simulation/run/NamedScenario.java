@@ -3,9 +3,9 @@ package io.nodewright.simulation.run;
 import static io.nodewright.simulation.run.ScenarioBuilder.nodes;
 import static java.time.Duration.ofSeconds;
 
-import io.nodewright.simulation.scenario.Deed;
+import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.Scenario;
-import io.nodewright.simulation.scenario.Trouble;
+import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 
 /// The situations that the safeguards exist for. Unlike seeds, they keep their meaning when the
@@ -48,93 +48,102 @@ enum NamedScenario {
   private ScenarioBuilder builder() {
     return switch (this) {
       case ONE_NODE_AT_A_TIME -> nodes(3).budget(1);
-      case SLOW_API_SERVER -> nodes(4).budget(3).from(0, new Trouble.SlowApi(ofSeconds(3)));
-      case LATE_NODE_WATCH -> nodes(2).from(0, new Trouble.LateWatches("Node", ofSeconds(6)));
+      case SLOW_API_SERVER -> nodes(4).budget(3).from(0, new Fault.SlowApi(ofSeconds(3)));
+      case LATE_NODE_WATCH -> nodes(2).from(0, new Fault.LateWatches("Node", ofSeconds(6)));
       case WRITES_STORED_BUT_UNANSWERED ->
           nodes(3)
-              .from(1, new Trouble.LostAnswers(0.7))
-              .from(1, new Trouble.LateWatches("", ofSeconds(30)));
-      case NODE_PATCHES_CONFLICT -> nodes(2).from(1, new Trouble.Conflicts("Node", "", 0.7));
-      case NODE_RESET_IS_SEEN_LATE -> nodes(1).from(1, new Trouble.LateWatches("Node", ofSeconds(30))).at(2, new Deed.Reset("alpha", "n0"));
+              .from(1, new Fault.LostAnswers(0.7))
+              .from(1, new Fault.LateWatches("", ofSeconds(30)));
+      case NODE_PATCHES_CONFLICT -> nodes(2).from(1, new Fault.Conflicts("Node", "", 0.7));
+      case NODE_RESET_IS_SEEN_LATE ->
+          nodes(1)
+              .from(1, new Fault.LateWatches("Node", ofSeconds(30)))
+              .at(2, new UserAction.Reset("alpha", "n0"));
       case STATUS_RESET_DURING_A_WRITE ->
-          nodes(2).from(1, new Trouble.SlowApi(ofSeconds(3))).every(7, new Deed.Reset("alpha", ""));
+          nodes(2)
+              .from(1, new Fault.SlowApi(ofSeconds(3)))
+              .every(7, new UserAction.Reset("alpha", ""));
       case NODE_REPLACED_DURING_A_WRITE ->
           nodes(1)
-              .from(1, new Trouble.SlowApi(ofSeconds(3)))
-              .every(4, new Deed.RecreateNode("n0", Duration.ofMillis(300)));
+              .from(1, new Fault.SlowApi(ofSeconds(3)))
+              .every(4, new UserAction.RecreateNode("n0", Duration.ofMillis(300)));
       case OLD_LEADER_KEEPS_RUNNING ->
-          nodes(3).budget(1).at(1, new Deed.TakeOver(ofSeconds(1), ofSeconds(1), ofSeconds(0)));
+          nodes(3)
+              .budget(1)
+              .at(1, new UserAction.TakeOver(ofSeconds(1), ofSeconds(1), ofSeconds(0)));
       case FROZEN_LEADER_DELETES_A_JOB_LATE ->
           nodes(3)
-              .from(0, new Trouble.SlowSteps("", ofSeconds(30)))
-              .from(4, new Trouble.SlowApi(ofSeconds(3)))
-              .at(5, new Deed.ChangeEnv("alpha", "aide", "second"))
-              .at(5, new Deed.TakeOver(ofSeconds(1), ofSeconds(2), ofSeconds(25)));
+              .from(0, new Fault.SlowSteps("", ofSeconds(30)))
+              .from(4, new Fault.SlowApi(ofSeconds(3)))
+              .at(5, new UserAction.ChangeEnv("alpha", "aide", "second"))
+              .at(5, new UserAction.TakeOver(ofSeconds(1), ofSeconds(2), ofSeconds(25)));
       case NEW_LEADER_HAS_A_STALE_JOB_CACHE ->
-          nodes(3)
-              .at(3, new Deed.TakeOver(ofSeconds(4), ofSeconds(0), ofSeconds(0)))
-              .from(5, new Trouble.LateWatches("Job", ofSeconds(20)))
-              .at(7, new Deed.Reset("alpha", ""));
+          nodes(1)
+              .at(20, new UserAction.TakeOver(ofSeconds(11), ofSeconds(0), ofSeconds(0)))
+              .from(29, new Fault.LateWatches("Job", ofSeconds(30)))
+              .at(30, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))
+              .at(31, new UserAction.Reset("alpha", "n0"));
       case NEW_LEADER_HAS_A_STALE_NODE_CACHE ->
           nodes(3)
               .budget(1)
-              .at(1, new Deed.TakeOver(ofSeconds(20), ofSeconds(0), ofSeconds(0)))
-              .from(2, new Trouble.LateWatches("Node", ofSeconds(30)));
+              .at(1, new UserAction.TakeOver(ofSeconds(20), ofSeconds(0), ofSeconds(0)))
+              .from(2, new Fault.LateWatches("Node", ofSeconds(30)));
       case JOB_DELETED_WHILE_ITS_POD_IS_STUCK ->
           nodes(1)
-              .from(0, new Trouble.SlowSteps("", ofSeconds(30)))
-              .from(0, new Trouble.PodsStuck(""))
-              .at(3, new Deed.DeleteJob("n0", "alpha"));
+              .from(0, new Fault.SlowSteps("", ofSeconds(30)))
+              .from(0, new Fault.PodsStuck(""))
+              .at(3, new UserAction.DeleteJob("n0", "alpha"));
       case JOB_DELETED_BEFORE_ITS_POD_IS_SEEN ->
           nodes(1)
-              .from(0, new Trouble.PodsStuck(""))
-              .from(0, new Trouble.LateWatches("Pod", ofSeconds(30)))
-              .at(2, new Deed.DeleteJob("n0", "alpha"));
+              .from(0, new Fault.PodsStuck(""))
+              .from(0, new Fault.LateWatches("Pod", ofSeconds(30)))
+              .at(2, new UserAction.DeleteJob("n0", "alpha"));
       case JOB_REPLACED_BEFORE_ITS_POD_IS_SEEN ->
           nodes(1)
-              .from(0, new Trouble.PodsStuck(""))
-              .from(0, new Trouble.LateWatches("Pod", ofSeconds(30)))
-              .at(2, new Deed.ChangeEnv("alpha", "aide", "second"));
+              .from(0, new Fault.PodsStuck(""))
+              .from(0, new Fault.LateWatches("Pod", ofSeconds(30)))
+              .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"));
       case EMPTY_LIST_HIDES_A_STUCK_POD ->
           nodes(1)
-              .from(0, new Trouble.SlowSteps("", ofSeconds(30)))
-              .from(0, new Trouble.PodsStuck(""))
-              .from(2, new Trouble.BrokenWatches("Pod", 1, ofSeconds(1), true))
-              .at(3, new Deed.DeleteJob("n0", "alpha"));
+              .from(0, new Fault.SlowSteps("", ofSeconds(30)))
+              .from(0, new Fault.PodsStuck(""))
+              .from(2, new Fault.BrokenWatches("Pod", 1, ofSeconds(1), true))
+              .at(3, new UserAction.DeleteJob("n0", "alpha"));
       case EMPTY_LISTS_DURING_A_ROLLOUT ->
-          nodes(3).budget(1).every(5, new Deed.BreakWatches(ofSeconds(1), true));
+          nodes(3).budget(1).every(5, new UserAction.BreakWatches(ofSeconds(1), true));
       case DELETED_NODEWRIGHT_IS_REDELIVERED ->
           nodes(2)
               .interrupt("service")
               .aide(draft -> draft.uninstall(false, false))
-              .from(0, new Trouble.RedeliveredWatches("NodeWright", ofSeconds(10)))
-              .at(5, new Deed.DeleteNodeWright("alpha"));
-      case NODEWRIGHT_DELETED -> nodes(2).at(30, new Deed.DeleteNodeWright("alpha"));
+              .from(0, new Fault.RedeliveredWatches("NodeWright", ofSeconds(10)))
+              .at(5, new UserAction.DeleteNodeWright("alpha"));
+      case NODEWRIGHT_DELETED -> nodes(2).at(30, new UserAction.DeleteNodeWright("alpha"));
       case CONFIG_EDITED ->
-          nodes(2).at(30, new Deed.ChangeConfig("alpha", "aide", "a.conf", "second"));
+          nodes(2).at(30, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"));
       case CONFIG_EDITED_DURING_A_ROLLOUT ->
-          nodes(3).budget(1).at(13, new Deed.ChangeConfig("alpha", "aide", "a.conf", "second"));
+          nodes(3)
+              .budget(1)
+              .at(13, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"));
       case CONFIG_EDIT_REQUIRES_A_REBOOT ->
           nodes(3)
               .budget(1)
               .aide(draft -> draft.configInterrupt("a.conf", "reboot"))
-              .at(60, new Deed.ChangeConfig("alpha", "aide", "a.conf", "second"));
+              .at(60, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"));
       case DRAIN_WITH_STUCK_PODS ->
-          nodes(2).budget(1).interrupt("service").from(0, new Trouble.PodsStuck(""));
+          nodes(2).budget(1).interrupt("service").from(0, new Fault.PodsStuck(""));
       case REAPPLY_AFTER_OUR_OWN_REBOOT -> nodes(2).budget(1).interrupt("reboot").reapplyOnReboot();
       case INTERRUPT_FAILS_ONCE ->
           nodes(2)
               .interrupt("service")
               .from(
                   0,
-                  new Trouble.StepGoesWrong(
-                      "alpha", "aide", "", "", 1, Trouble.Wrong.INTERRUPT_FAILS));
+                  new Fault.StepGoesWrong("alpha", "aide", "", "", 1, Fault.Wrong.INTERRUPT_FAILS));
       case CORDONED_NODE_GETS_A_FOREIGN_TAINT ->
-          nodes(3).budget(1).interrupt("reboot").at(12, new Deed.Taint("n0", true));
+          nodes(3).budget(1).interrupt("reboot").at(12, new UserAction.Taint("n0", true));
       case TWO_NODEWRIGHTS_IN_ORDER -> nodes(3).budget(1).thenBeta("all");
       case NODE_JOINS_TWO_REQUIRED_NODEWRIGHTS ->
-          nodes(1).thenBeta("node").runtimeRequired().at(30, new Deed.AddNode("n1"));
-      case CANARY_FAILS -> nodes(3).canaryPolicy().from(0, new Trouble.NodesFail("alpha", "", 1));
+          nodes(1).thenBeta("node").runtimeRequired().at(30, new UserAction.AddNode("n1"));
+      case CANARY_FAILS -> nodes(3).canaryPolicy().from(0, new Fault.NodesFail("alpha", "", 1));
     };
   }
 }

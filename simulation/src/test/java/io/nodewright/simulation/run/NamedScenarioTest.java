@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.job.JobViews;
 import io.nodewright.engine.lifecycle.JobFacts;
-import io.nodewright.simulation.mutant.Protections;
+import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.server.Change;
@@ -20,7 +20,7 @@ class NamedScenarioTest {
   @EnumSource
   void holdsEveryInvariant(NamedScenario named) {
     for (int seed = 0; seed < 3; seed++) {
-      run(named.withTiming(seed), new Chronicle());
+      run(named.withTiming(seed), new RunObserver());
     }
   }
 
@@ -29,7 +29,7 @@ class NamedScenarioTest {
     List<String> interrupted = new ArrayList<>();
     run(
         NamedScenario.CONFIG_EDIT_REQUIRES_A_REBOOT.withTiming(0),
-        new Chronicle() {
+        new RunObserver() {
           @Override
           void changed(Change<?> change) {
             if (change.before() == null && change.after() instanceof Job job) {
@@ -43,10 +43,10 @@ class NamedScenarioTest {
     assertEquals(List.of("n0", "n1", "n2"), interrupted);
   }
 
-  private static void run(Scenario scenario, Chronicle chronicle) {
+  private static void run(Scenario scenario, RunObserver observer) {
     assertEquals(
         List.of(),
-        Run.of(scenario, Protections.ALL, WritePlan.none(), chronicle).findings().violations(),
+        Run.of(scenario, Safeguards.ALL, WritePlan.none(), observer).findings().violations(),
         "timing " + scenario.seed());
   }
 }

@@ -10,12 +10,12 @@ import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PolicyBudget;
 import io.nodewright.api.v1alpha1.PolicyStrategy;
 import io.nodewright.simulation.controller.Workload;
-import io.nodewright.simulation.scenario.Deed;
 import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.PackageDraft;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.SpecDraft;
-import io.nodewright.simulation.scenario.Trouble;
+import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,24 +96,24 @@ final class ScenarioBuilder {
                 }));
   }
 
-  ScenarioBuilder at(int second, Deed deed) {
-    disturbances.add(new Disturbance.Act(disturbances.size(), Duration.ofSeconds(second), deed));
+  ScenarioBuilder at(int second, UserAction action) {
+    disturbances.add(new Disturbance.Act(disturbances.size(), Duration.ofSeconds(second), action));
     return this;
   }
 
   /// Repeats an action for a minute, to hit a short race window.
-  ScenarioBuilder every(int seconds, Deed deed) {
+  ScenarioBuilder every(int seconds, UserAction action) {
     for (int second = seconds; second <= 60; second += seconds) {
-      at(second, deed);
+      at(second, action);
     }
     return this;
   }
 
   /// Injects a fault until everything is repaired.
-  ScenarioBuilder from(int second, Trouble trouble) {
+  ScenarioBuilder from(int second, Fault fault) {
     disturbances.add(
-        new Disturbance.Spell(
-            disturbances.size(), Duration.ofSeconds(second), Duration.ofSeconds(CALM), trouble));
+        new Disturbance.FaultWindow(
+            disturbances.size(), Duration.ofSeconds(second), Duration.ofSeconds(CALM), fault));
     return this;
   }
 

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.simulation.mutant.Protection;
-import io.nodewright.simulation.mutant.Protections;
+import io.nodewright.simulation.mutant.Safeguard;
+import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Mix;
 import io.nodewright.simulation.scenario.Scenario;
-import io.nodewright.simulation.scenario.ScenarioMaker;
+import io.nodewright.simulation.scenario.ScenarioGenerator;
 import io.nodewright.simulation.scenario.Size;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +30,7 @@ class SeedsTest {
   /// Of the richest kind, which costs three times as much.
   private static final int RICH = 15;
 
-  /// Has many disturbances, and fails without [Protection#ENTRY_BEFORE_JOB].
+  /// Has many disturbances, and fails without [Safeguard#ENTRY_BEFORE_JOB].
   private static final long STORMY = 4;
 
   private static final int THREADS = Runtime.getRuntime().availableProcessors();
@@ -71,9 +71,9 @@ class SeedsTest {
   }
 
   @Test
-  @DisplayName("a long run that never met a fault, or never judged an invariant, has a gap")
+  @DisplayName("a long run that never met a fault, or never checked an invariant, has a gap")
   void reportTellsZeros() {
-    Run.Outcome outcome = run(ScenarioMaker.of(FIRST), Protections.ALL);
+    Run.Outcome outcome = run(ScenarioGenerator.of(FIRST), Safeguards.ALL);
     Report report = new Report();
     int before = report.zeros().size();
     report.add(outcome.findings());
@@ -81,8 +81,8 @@ class SeedsTest {
 
     List<String> zeros = report.zeros();
 
-    assertTrue(zeros.contains("invariant V-crash had nothing to judge"), zeros::toString);
-    assertFalse(zeros.contains("invariant V-live had nothing to judge"), zeros::toString);
+    assertTrue(zeros.contains("invariant V-crash was never checked"), zeros::toString);
+    assertFalse(zeros.contains("invariant V-live was never checked"), zeros::toString);
     assertTrue(zeros.size() < before, () -> before + " before, now " + zeros);
   }
 
@@ -98,8 +98,8 @@ class SeedsTest {
   @Test
   @DisplayName("a shrunk scenario still fails, by the same invariant, and can be replayed")
   void shrunkScenarioReplays() {
-    Protections weak = Protections.without(Protection.ENTRY_BEFORE_JOB);
-    Scenario whole = ScenarioMaker.of(STORMY, Size.MEDIUM);
+    Safeguards weak = Safeguards.without(Safeguard.ENTRY_BEFORE_JOB);
+    Scenario whole = ScenarioGenerator.of(STORMY, Size.MEDIUM);
     String invariant = run(whole, weak).findings().violations().getFirst().id();
     Set<Integer> out = new Shrinker(weak).leftOut(whole, invariant);
 
@@ -112,17 +112,17 @@ class SeedsTest {
   }
 
   private static List<String> failing(Mix mix, long from, long count) {
-    return new Simulator(Protections.ALL, THREADS, mix)
+    return new Simulator(Safeguards.ALL, THREADS, mix)
         .run(from, count, 3, _ -> {}).failed().stream()
             .map(each -> "seed %d: %s".formatted(each.seed(), each.first()))
             .toList();
   }
 
   private static long fingerprint(long seed) {
-    return run(ScenarioMaker.of(seed), Protections.ALL).fingerprint();
+    return run(ScenarioGenerator.of(seed), Safeguards.ALL).fingerprint();
   }
 
-  private static Run.Outcome run(Scenario scenario, Protections protections) {
-    return Run.of(scenario, protections, WritePlan.none(), new Chronicle());
+  private static Run.Outcome run(Scenario scenario, Safeguards safeguards) {
+    return Run.of(scenario, safeguards, WritePlan.none(), new RunObserver());
   }
 }

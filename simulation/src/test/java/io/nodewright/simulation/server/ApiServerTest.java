@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.nodewright.simulation.time.Agenda;
+import io.nodewright.simulation.time.EventQueue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 /// What the server does beyond what the conformance suite asks of it.
 class ApiServerTest {
 
-  private final Agenda agenda = new Agenda(Instant.parse("2026-01-01T00:00:00Z"));
+  private final EventQueue queue = new EventQueue(Instant.parse("2026-01-01T00:00:00Z"));
   private final List<String> asked = new ArrayList<>();
   private boolean closed;
   private final ApiServer server =
       new ApiServer(
-          agenda,
+          queue,
           (kind, before, after) -> {
             asked.add(
                 kind + (before == null ? " created" : after == null ? " deleted" : " changed"));

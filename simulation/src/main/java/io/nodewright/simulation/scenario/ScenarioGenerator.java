@@ -1,0 +1,131 @@
+package io.nodewright.simulation.scenario;
+
+import io.nodewright.simulation.random.SeededRandom;
+import io.nodewright.simulation.scenario.Scenario.Settings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// Makes a scenario from a seed. Most are small, for small ones find most and cost little; some are
+/// larger ([Size]). Some are disturbed by nothing, most by several things at once.
+public final class ScenarioGenerator {
+
+  /// One in so many has a storm.
+  private static final int STORMY = 4;
+
+  /// One small one in so many has interrupts and workloads. All about them is drawn apart, so that
+  /// it leaves the other scenarios as they are.
+  private static final int INTERRUPTING = 5;
+
+  /// One in so many has policies, an order of NodeWrights, gates, and what disturbs them; drawn
+  /// apart too.
+  private static final int ROLLING_OUT = 12;
+
+  /// One in so many of those with interrupts has a tight budget and foreign taints.
+  private static final int UNDER_BUDGET = 6;
+
+  private final SeededRandom random;
+  private final Size size;
+
+  private ScenarioGenerator(SeededRandom random, Size size) {
+    this.random = random;
+    this.size = size;
+  }
+
+  /// The scenario of a seed.
+  public static Scenario of(long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    Size size = Size.of(random);
+    boolean interrupts =
+        size != Size.LARGE && random.part("interrupts").roll(INTERRUPTING, "has") == 0;
+    if (interrupts && random.part("budgets").roll(UNDER_BUDGET, "has") == 0) {
+      return underBudget(seed, size);
+    }
+    Scenario scenario = interrupts ? interrupting(seed, size) : of(seed, size);
+    return random.part("rollouts").roll(ROLLING_OUT, "has") == 0 ? rollingOut(scenario) : scenario;
+  }
+
+  /// The scenario of a seed if it were of that size and nothing in it interrupted a node: mostly
+  /// another one than [#of(long)] tells.
+  public static Scenario of(long seed, Size size) {
+    return new ScenarioGenerator(new SeededRandom(seed), size).make(seed);
+  }
+
+  /// The same with packages that interrupt nodes, and with workloads that are in the way.
+  public static Scenario interrupting(long seed, Size size) {
+    return new InterruptGenerator(new SeededRandom(seed).part("interrupts"), of(seed, size))
+        .scenario();
+  }
+
+  /// The scenario of a seed if it had policies, an order and gates.
+  public static Scenario rollingOut(long seed, Size size) {
+    return rollingOut(of(seed, size));
+  }
+
+  /// The scenario of a seed if it had interrupts and workloads, and policies, an order and gates.
+  public static Scenario withBoth(long seed, Size size) {
+    return rollingOut(interrupting(seed, size));
+  }
+
+  /// The scenario of a seed if it had interrupts, a tight budget and foreign taints.
+  public static Scenario underBudget(long seed, Size size) {
+    return new BudgetGenerator(new SeededRandom(seed).part("budgets"), interrupting(seed, size))
+        .scenario();
+  }
+
+  private static Scenario rollingOut(Scenario scenario) {
+    return new RolloutGenerator(new SeededRandom(scenario.seed()).part("rollouts"), scenario)
+        .scenario();
+  }
+
+  private Scenario make(long seed) {
+    FleetGenerator fleet = new FleetGenerator(random.part("fleet"), size);
+    Duration calm = size.calm(random);
+    Scenario undisturbed =
+        new Scenario(
+            seed,
+            settings(),
+            fleet.nodes(),
+            fleet.policies(),
+            fleet.nodeWrights(),
+            List.of(),
+            List.of(),
+            calm);
+    return undisturbed.with(disturbances(undisturbed));
+  }
+
+  private Settings settings() {
+    return new Settings(
+        random.roll(4, "back-off limit"),
+        Duration.ofSeconds(random.roll(3, "time-out") == 0 ? 40 : 120),
+        Duration.ofMinutes(2 + random.roll(20, "ttl")),
+        Duration.ofMinutes(2 + random.roll(8, "ttl of failed")),
+        random.roll(4, "reapply") == 0);
+  }
+
+  private List<Disturbance> disturbances(Scenario of) {
+    int actions = size.actions(random);
+    int faults = size.faults(random);
+    List<Disturbance> all = new ArrayList<>();
+    UserActionGenerator actionGenerator = new UserActionGenerator(random.part("deeds"), of);
+    FaultGenerator faultGenerator = new FaultGenerator(random.part("troubles"), of);
+    for (int i = 0; i < actions; i++) {
+      Duration at = random.between(Duration.ofMillis(500), of.calm(), "at", i);
+      for (UserActionGenerator.Timed each : actionGenerator.actions(i, at)) {
+        all.add(new Disturbance.Act(all.size(), each.at(), each.action()));
+      }
+    }
+    for (int i = 0; i < faults; i++) {
+      Duration from = random.between(Duration.ZERO, of.calm(), "from", i);
+      Duration lasts = random.between(Duration.ofSeconds(2), Duration.ofMinutes(2), "lasts", i);
+      Duration to = from.plus(lasts).compareTo(of.calm()) > 0 ? of.calm() : from.plus(lasts);
+      all.add(new Disturbance.FaultWindow(all.size(), from, to, faultGenerator.fault(i)));
+    }
+    if (random.roll(STORMY, "storm") == 0) {
+      all.addAll(new StormGenerator(random.part("storms"), of, all.size()).storm());
+    }
+    all.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
+    return all;
+  }
+}

@@ -1,0 +1,141 @@
+package io.nodewright.simulation.user;
+
+import io.nodewright.simulation.cluster.VirtualCluster;
+import io.nodewright.simulation.fault.FaultCounts;
+import io.nodewright.simulation.operator.Operators;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.UserAction;
+import io.nodewright.simulation.server.ApiFailure;
+import io.nodewright.simulation.time.EventQueue;
+import java.time.Duration;
+
+/// Performs user actions.
+public final class Users {
+
+  /// Under what names others write than operators and the parts of the cluster.
+  public static final String PERSON = "person";
+
+  private final SpecEdits specs;
+  private final Commands commands;
+  private final NodeUserActions nodes;
+  private final ObjectUserActions objects;
+  private final Operators operators;
+  private final FaultCounts counts;
+
+  /// @param machines makes new ones
+  /// @param counts told of each user action
+  public Users(
+      Scenario scenario,
+      VirtualCluster cluster,
+      Machines machines,
+      Operators operators,
+      EventQueue queue,
+      FaultCounts counts) {
+    this.specs = new SpecEdits(scenario, cluster.server().as(PERSON));
+    this.commands = new Commands(cluster.server().as(PERSON));
+    this.nodes = new NodeUserActions(cluster, machines, queue);
+    this.objects = new ObjectUserActions(cluster.server(), queue);
+    this.operators = operators;
+    this.counts = counts;
+  }
+
+  /// Creates what is there at the beginning, beside machines.
+  public void begin() {
+    specs.createAll();
+  }
+
+  /// Carries one out. What the API server refuses is left.
+  ///
+  /// @return whether it was done
+  public boolean perform(UserAction action) {
+    try {
+      carryOut(action);
+      counts.fired("action " + action.getClass().getSimpleName());
+      return true;
+    } catch (ApiFailure refused) {
+      if (refused.code() == 403) {
+        counts.fired("edit refused by admission");
+      }
+      return false;
+    }
+  }
+
+  /// Puts everything right: what was taken away comes back, what holds is lifted, what is stuck is
+  /// forced.
+  public void calm() {
+    operators.shiftClocks(Duration.ZERO);
+    nodes.calm();
+    objects.calm();
+    specs.calm();
+    commands.calm();
+  }
+
+  /// Lifts the cordons that no NodeWright holds.
+  public void uncordon() {
+    nodes.uncordon();
+  }
+
+  /// Lifts once more what can hold a rollout for good and may have come about since.
+  public void calmAgain() {
+    commands.calm();
+  }
+
+  private void carryOut(UserAction action) {
+    switch (action) {
+      case UserAction.ChangeVersion edit -> specs.changeVersion(edit);
+      case UserAction.ChangeConfig edit -> specs.changeConfig(edit);
+      case UserAction.ChangeEnv edit -> specs.changeEnv(edit);
+      case UserAction.ChangeImage edit -> specs.changeImage(edit);
+      case UserAction.ChangeAgentImage edit -> specs.changeAgentImage(edit);
+      case UserAction.RemovePackage edit -> specs.remove(edit);
+      case UserAction.AddPackage edit -> specs.add(edit);
+      case UserAction.AskUninstall edit -> specs.askUninstall(edit);
+      case UserAction.DeleteNodeWright(String name) -> specs.delete(name);
+      case UserAction.CreateNodeWright(String name) -> specs.create(name);
+      case UserAction.Pause(String name, boolean on) -> commands.pause(name, on);
+      case UserAction.Disable(String name, boolean on) -> commands.disable(name, on);
+      case UserAction.DeletePolicy(String name) -> specs.deletePolicy(name);
+      case UserAction.CreatePolicy(String name) -> specs.createPolicy(name);
+      case UserAction.SetPolicy edit -> specs.setPolicy(edit);
+      case UserAction.FollowPolicy edit -> specs.followPolicy(edit);
+      case UserAction.SetOrder edit -> specs.setOrder(edit);
+      case UserAction.SetGate edit -> specs.setGate(edit);
+      case UserAction.Rerun rerun -> commands.rerun(rerun);
+      case UserAction.Reset(String name, String node) -> commands.reset(name, node);
+      case UserAction.ResetBatches(String name) -> commands.resetBatches(name);
+      case UserAction.AddNode(String node) -> nodes.add(node);
+      case UserAction.AddGatedNode add -> nodes.addGated(add);
+      case UserAction.Gate(String node) -> nodes.gate(node);
+      case UserAction.RemoveNode(String node) -> nodes.remove(node);
+      case UserAction.RecreateNode(String node, Duration after) -> nodes.recreate(node, after);
+      case UserAction.Relabel(String node, String key, String value) ->
+          nodes.relabel(node, key, value);
+      case UserAction.Taint(String node, boolean on) -> nodes.taint(node, on);
+      case UserAction.Cordon(String node, boolean on) -> nodes.cordon(node, on);
+      case UserAction.Ignore(String node, boolean on) -> nodes.ignore(node, on);
+      case UserAction.Reboot(String node, Duration down) -> nodes.reboot(node, down);
+      case UserAction.PowerOff(String node) -> nodes.powerOff(node);
+      case UserAction.PowerOn(String node) -> nodes.powerOn(node);
+      case UserAction.RestartKubelet(String node, Duration down) ->
+          nodes.restartKubelet(node, down);
+      case UserAction.SpoilRecord(String node, String name, String text) ->
+          nodes.spoilRecord(node, name, text);
+      case UserAction.RepairRecord(String node, String name) -> nodes.repairRecord(node, name);
+      case UserAction.DeleteJob(String node, String name) -> objects.deleteJob(node, name);
+      case UserAction.SuspendJob(String node, String name) -> objects.suspendJob(node, name);
+      case UserAction.RemoveMarker(String node, String name) -> objects.removeMarker(node, name);
+      case UserAction.DeletePod(String node, String name) -> objects.deletePod(node, name);
+      case UserAction.EvictPod(String node, String name) -> objects.evictPod(node, name);
+      case UserAction.DeleteConfigMap(String name, String of) -> objects.deleteConfigMap(name, of);
+      case UserAction.EditConfigMap(String name, String of) -> objects.editConfigMap(name, of);
+      case UserAction.TakeJobName take -> objects.takeJobName(take);
+      case UserAction.GiveNamesBack() -> objects.giveNamesBack();
+      case UserAction.KillOperator(Duration down) -> operators.killLeader(down);
+      case UserAction.TakeOver(Duration warmUp, Duration overlap, Duration standstill) ->
+          operators.takeOver(warmUp, overlap, standstill);
+      case UserAction.ShiftClock(Duration by) -> operators.shiftClocks(by);
+      case UserAction.BreakWatches(Duration until, boolean empty) ->
+          operators.breakWatches(until, empty);
+    }
+  }
+}

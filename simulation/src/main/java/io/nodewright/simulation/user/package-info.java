@@ -1,0 +1,6 @@
+/// Simulated users, tools and machines. They perform a scenario's actions as kubectl and the plugin
+/// would, subject to admission, and repair everything when the faults end.
+@NullMarked
+package io.nodewright.simulation.user;
+
+import org.jspecify.annotations.NullMarked;
