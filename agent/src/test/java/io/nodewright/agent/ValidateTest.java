@@ -257,8 +257,8 @@ class ValidateTest {
     assertTrue(
         ran.stdout()
             .contains(
-                "ERROR /: step \"a.sh\\udc00\" cannot be resolved: file name cannot be encoded in the"
-                    + " container's locale\n"),
+                "ERROR /: step \"a.sh\\udc00\" cannot be resolved: file name cannot be encoded;"
+                    + " it must be valid UTF-8, in a UTF-8 locale\n"),
         ran.stdout());
     assertEquals(1, host.run("apply").exit());
   }
