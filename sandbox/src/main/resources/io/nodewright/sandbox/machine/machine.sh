@@ -137,6 +137,19 @@ enter_root() {
   mount --make-rshared /
 }
 
+# Applies /etc/sysctl.d to the node's copy of /proc/sys, as systemd-sysctl does at boot.
+apply_sysctl_files() {
+  local file line path setting='^[[:space:]]*-?([[:alnum:]_./-]+)[[:space:]]*=[[:space:]]*(.*)$'
+  for file in /etc/sysctl.d/*.conf; do
+    [ -f "$file" ] || continue
+    while IFS= read -r line || [ -n "$line" ]; do
+      [[ $line =~ $setting ]] || continue
+      path=/proc/sys/${BASH_REMATCH[1]//.//}
+      [ ! -f "$path" ] || printf '%s\n' "${BASH_REMATCH[2]}" >"$path" || true
+    done <"$file"
+  done
+}
+
 await_orders() {
   local order
   mkfifo -m 600 /run/sandbox/control
@@ -160,6 +173,7 @@ show "$images" "$shared/images"
 show "$node/scripts" "$shared/scripts"
 show "$jdk" "$shared/jdk"
 enter_root
+apply_sysctl_files
 hostname "$name"
 ip link set lo up 2>/dev/null || true
 await_orders
