@@ -13,6 +13,6 @@ spec:
       image: nodewright.local/sysctl-lite
       configMap:
         sysctl.conf: |
-          net.core.somaxconn = 1024
+          net.ipv4.tcp_max_syn_backlog = 1024
       configInterrupts:
         sysctl.conf: {type: reboot}

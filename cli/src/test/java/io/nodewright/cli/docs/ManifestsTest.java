@@ -44,17 +44,24 @@ class ManifestsTest {
   void samplesRollOutAndManifestsAreAccepted() throws IOException, InterruptedException {
     SandboxOptions options =
         SandboxOptions.in(folder.resolve("sandbox"))
-            .withNodes(0)
-            .withHollowNodes(1)
-            .withLabels(Map.of("pool", "demo", "samples", "yes"));
+            .withNodes(1)
+            .withLabels(Map.of("pool", "demo"));
     try (Sandbox sandbox = Sandbox.start(options);
         OperatorProcess _ = ChartRelease.install(sandbox, List.of()).startOperator()) {
+      for (String image : List.of("motd:1.0.0", "kernel-modules:1.0.0", "sysctl-lite:2.0.0")) {
+        Path source =
+            Page.ROOT.resolve("samples/packages/" + image.substring(0, image.indexOf(':')));
+        sandbox.images().addPackage("nodewright.local/" + image, source);
+      }
       for (Path sample : Page.files("samples/resources", ".yaml")) {
         apply(sandbox, sample.toString(), Page.read(sample));
       }
       List<NodeWright> samples = sandbox.client().resources(NodeWright.class).list().getItems();
       assertNotEquals(List.of(), samples);
-      samples.forEach(sample -> awaitRollout(sandbox, sample.getMetadata().getName()));
+      samples.stream()
+          .map(sample -> sample.getMetadata().getName())
+          .filter(name -> !name.equals("every-sample")) // EverySampleTest rolls this one out
+          .forEach(name -> awaitRollout(sandbox, name));
 
       for (Page page : Page.all()) {
         for (String manifest :
