@@ -110,6 +110,10 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get, list, watch, create, patch, delete]
+  # Read why a Job's pod was rejected.
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [list]
   {{- if $v.webhook.enable }}
   # The serving certificate, and no other Secret.
   {{- if not $v.webhook.certManager.enabled }}

@@ -1,44 +1,64 @@
 package io.nodewright.engine;
 
+import io.nodewright.engine.internal.Reconcile;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.AdmissionChecks;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 
-/// Decides about one NodeWright in one pass. Reads as the table of contents of a pass: scope and
-/// order ([Fleet]), batches ([RolloutOfSubject]), each node ([NodePlan]: its Jobs, then its next
-/// stages), nodes left behind ([Departures]), ConfigMaps, the status ([StatusOfSubject]).
+/// A pure function from a cluster snapshot and a time to the actions and status of one NodeWright.
+/// [Reconcile#run] lists the steps.
 public final class Engine {
+  private final Function<Scope, List<AdmissionCheck>> checks;
 
-  /// Decides what to do about `nodeWright` now.
-  ///
-  /// @param seen the whole fleet
-  /// @param nodeWright the subject; when it is not in `seen` there is nothing to do
-  /// @param now read once per pass
-  /// @return a decision that equal input gives again, on every machine
+  /// An engine with the standard admission checks.
+  public Engine() {
+    this(AdmissionChecks::of);
+  }
+
+  Engine(Function<Scope, List<AdmissionCheck>> checks) {
+    this.checks = checks;
+  }
+
+  /// Decides what to do about `nodeWright`; nothing if it is not in the snapshot.
   public Decision decide(FleetSnapshot seen, String nodeWright, Instant now) {
     return decide(seen, nodeWright, now, new PlanMemory());
   }
 
-  /// The same, in less time.
-  ///
-  /// @param memory what the caller's earlier passes worked out; takes in what this one does
+  /// Returns the same decision faster, by reading and updating `memory`.
   public Decision decide(FleetSnapshot seen, String nodeWright, Instant now, PlanMemory memory) {
-    memory.only(seen.nodeWrights().keySet());
-    NodeWrightView view = seen.nodeWrights().get(nodeWright);
+    return memory
+        .get(seen, nodeWright, now)
+        .orElseGet(() -> reconcile(seen, nodeWright, now, memory));
+  }
+
+  private Decision reconcile(FleetSnapshot seen, String name, Instant now, PlanMemory memory) {
+    NodeWrightView view = seen.nodeWrights().get(name);
     if (view == null) {
+      Instant resync = now.plus(seen.settings().idleInterval());
       return new Decision(
-          nodeWright,
-          List.of(),
-          List.of(),
-          List.of(),
-          PublishedStatus.NONE,
-          List.of(),
-          now.plus(seen.settings().idleInterval()));
+          name, List.of(), List.of(), List.of(), PublishedStatus.NONE, List.of(), resync);
     }
-    Optional<Decision> same = memory.again(seen, nodeWright, now);
-    return same.orElseGet(() -> new Pass(new Subject(seen, view, now), memory).decide());
+    Reconcile.Result result =
+        new Reconcile(new ReconcileContext(seen, view, now), memory.plans()).run(checks);
+    Decision decision =
+        new Decision(
+            name,
+            result.nodes(),
+            result.own(),
+            result.verdicts(),
+            result.status(),
+            List.of(),
+            result.requeueAt(),
+            result.podsWanted(),
+            result.emitted());
+    memory.put(decision, result.validity());
+    return decision;
   }
 }

@@ -8,6 +8,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /// What the engine may see. Equal input gives an equal decision on every machine only as long as
 /// this holds.
@@ -43,6 +45,7 @@ class BordersTest {
               "java.util",
               "java.util.function",
               "java.util.stream",
+              "java.util.regex",
               "java.time..",
               "java.math",
               "org.jspecify.annotations");
@@ -85,7 +88,49 @@ class BordersTest {
 
   @ArchTest
   static final ArchRule NO_CYCLES =
-      slices().matching("io.nodewright.engine.(*)..").should().beFreeOfCycles();
+      slices().matching("io.nodewright.(**)").should().beFreeOfCycles();
+
+  /// Each layer may use only those after it. The model is every other package.
+  @ArchTest
+  static void layersDependOneWay(JavaClasses engine) {
+    List<String> layers =
+        Stream.of(
+                "",
+                ".internal",
+                ".internal.cache..",
+                ".internal.report..",
+                ".internal.plan..",
+                ".internal.admission..",
+                ".internal.facts..",
+                ".internal.index..")
+            .map("io.nodewright.engine"::concat)
+            .toList();
+    for (int i = 0; i < layers.size(); i++) {
+      classes()
+          .that()
+          .resideInAPackage(layers.get(i))
+          .should()
+          .onlyHaveDependentClassesThat()
+          .resideInAnyPackage(layers.subList(0, i + 1).toArray(String[]::new))
+          .check(engine);
+    }
+    classes()
+        .that()
+        .resideInAPackage("..internal..")
+        .should()
+        .resideInAnyPackage(layers.toArray(String[]::new))
+        .check(engine);
+  }
+
+  @ArchTest
+  static final ArchRule ONLY_ENTRY_TYPES_IN_THE_ROOT =
+      classes()
+          .that()
+          .resideInAPackage("io.nodewright.engine")
+          .and()
+          .areTopLevelClasses()
+          .should()
+          .haveNameMatching(".*[.](Engine|Decision|PlanMemory|OrphanedCordon|package-info)");
 
   @ArchTest
   static final ArchRule SUBJECTS_DO_NOT_KNOW_THE_SNAPSHOT =
@@ -142,10 +187,11 @@ class BordersTest {
               });
 
   private static DescribedPredicate<JavaClass> arePublic() {
-    return new DescribedPredicate<>("are public") {
+    return new DescribedPredicate<>("are public API") {
       @Override
       public boolean test(JavaClass type) {
-        return type.getModifiers().contains(JavaModifier.PUBLIC);
+        return !type.getPackageName().contains(".internal")
+            && type.getModifiers().contains(JavaModifier.PUBLIC);
       }
     };
   }

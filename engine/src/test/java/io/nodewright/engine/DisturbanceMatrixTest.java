@@ -145,6 +145,8 @@ class DisturbanceMatrixTest {
               assertTrue(fleet.last().quiet());
               fleet.wait(Duration.ofSeconds(2)).pass("nw");
               assertEquals(2, events(fleet, "PodRejected").size(), "on node and NodeWright");
+              fleet.pass("nw");
+              assertEquals(1, fleet.events("NodesHeld").size());
               assertTrue(fleet.wait(Duration.ofHours(1)).pass("nw").quiet(), "told once");
               unchanged(fleet, job);
             }),

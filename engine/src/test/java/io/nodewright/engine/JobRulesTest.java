@@ -128,7 +128,7 @@ class JobRulesTest {
               fleet.pass("nw"); // what it kept of the node is worth nothing then
               fleet.loseConfigMaps();
               fleet.refuse(
-                  ConfigMapsOfSubject.claim("nw", new PackageRef("p", "1.0.0")),
+                  new JobKey("nw", new PackageRef("p", "1.0.0"), Stage.APPLY, ""),
                   Refusal.Kind.NAME_TAKEN,
                   "another");
               fleet.pass("nw");

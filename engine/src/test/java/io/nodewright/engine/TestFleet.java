@@ -8,6 +8,8 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.DrainStart;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.AdmissionChecks;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.InterruptRun;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -49,12 +51,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// A fleet in memory that takes the engine's decisions at once: enough of an API server to write a
 /// rule as given, when, then. Every write is checked for what it was decided on.
 public final class TestFleet {
 
-  private final Engine engine = new Engine();
+  private Engine engine = new Engine();
   private final SortedMap<String, NodeView> nodes = new TreeMap<>();
   private final SortedMap<String, NodeWrightView> nodeWrights = new TreeMap<>();
   private final SortedMap<String, PolicyView> policies = new TreeMap<>();
@@ -85,6 +88,14 @@ public final class TestFleet {
   public TestFleet node(Fixtures.NodeBuilder builder) {
     NodeView node = builder.build();
     nodes.put(node.name(), node);
+    return this;
+  }
+
+  /// Appends an admission check to the standard ones.
+  TestFleet check(AdmissionCheck extra) {
+    engine =
+        new Engine(
+            scope -> Stream.concat(AdmissionChecks.of(scope).stream(), Stream.of(extra)).toList());
     return this;
   }
 
@@ -150,6 +161,11 @@ public final class TestFleet {
     now = now.plusMillis(10);
     last = engine.decide(snapshot(), nodeWright, now, memory);
     assertEquals(engine.decide(snapshot(), nodeWright, now), last, "the decision without memory");
+    if (last.quiet()) {
+      Decision later = engine.decide(snapshot(), nodeWright, last.lookAgainAt().minusMillis(1));
+      assertEquals(
+          last, later.lookingAgainAt(last.lookAgainAt()), "the decision until its deadline");
+    }
     told.put(nodeWright, last.told());
     taken.clear();
     for (Action action : all(last)) {
@@ -1464,7 +1480,7 @@ public final class TestFleet {
         view.marks());
   }
 
-  private TestFleet end(String node, String packageName, UnaryOperator<JobFacts> change) {
+  TestFleet end(String node, String packageName, UnaryOperator<JobFacts> change) {
     JobFacts job = job(node, packageName).orElseThrow();
     JobFacts changed = change.apply(job);
     jobs.remove(job.name());

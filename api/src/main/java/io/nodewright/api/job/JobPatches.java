@@ -1,9 +1,14 @@
 package io.nodewright.api.job;
 
+import io.fabric8.kubernetes.api.model.Event;
 import io.nodewright.api.Keys;
+import io.nodewright.api.value.Absent;
 import io.nodewright.api.value.Patches;
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.lifecycle.PodRejection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /// Merge patches of our Jobs. Each names the Job's UID: for another Job of that name the API server
@@ -44,6 +49,27 @@ public final class JobPatches {
         action.seen().uid(),
         Map.of("annotations", Map.of(Keys.TOLD, String.join("\n", action.told()))),
         Map.of());
+  }
+
+  /// As [#note(Action.NoteOnJob)], adding why the Job's pod is rejected.
+  ///
+  /// @param events the Job's `FailedCreate` events
+  public static String note(Action.NoteOnJob action, List<Event> events) {
+    // Each try has a new pod name, which would make an unchanged cause look new.
+    String message =
+        events.stream()
+            .max(Comparator.comparing(event -> Absent.text(event.getLastTimestamp())))
+            .map(
+                event ->
+                    Absent.text(event.getMessage())
+                        .replaceFirst("^.*?Error creating: (pods \"[^\"]*\" is forbidden: )?", ""))
+            .orElse("");
+    return note(
+        PodRejection.of(action.told())
+            .filter(_ -> action.wantsPodRejection())
+            .map(blank -> new PodRejection(blank.readAt(), cut(message)).addTo(action.told()))
+            .map(notes -> new Action.NoteOnJob(action.seen(), notes))
+            .orElse(action));
   }
 
   /// Marker, time to live and the end of an older operator's log tail, in one write (03 §4).

@@ -7,9 +7,11 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.Times;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -51,7 +53,13 @@ public final class PodViews {
             meta.getDeletionTimestamp() != null,
             Absent.list(spec.getVolumes()).stream().anyMatch(each -> each.getEmptyDir() != null),
             owner(meta).map(OwnerReference::getUid).orElse(""),
-            false));
+            false,
+            Times.parse(meta.getDeletionTimestamp())
+                .map(
+                    due ->
+                        new PodView.Termination(
+                            due, List.copyOf(Absent.list(meta.getFinalizers()))))
+                .orElse(PodView.Termination.NONE)));
   }
 
   private static boolean finished(PodStatus status) {

@@ -8,7 +8,10 @@ import io.nodewright.engine.Engine;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,8 +45,8 @@ public final class Explanation {
         new FleetReading(
             api,
             namespace,
-            OperatorEnvironment.read(
-                deployed == null ? new java.util.TreeMap<>() : deployed.environment(), version)));
+            agentImage -> OperatorEnvironment.read(
+                deployed == null ? new java.util.TreeMap<>() : deployed.environment(), version, agentImage)));
   }
 
   /// A verdict on a package, a node or a NodeWright as a whole.
@@ -102,7 +105,17 @@ public final class Explanation {
         wanted.isEmpty()
             ? first
             : engine.decide(reading.withPods(seen, wanted, now), nodeWright, now);
-    return decision.verdicts().stream().map(each -> new Finding(nodeWright, each)).toList();
+    HeldNodes stored = HeldNodes.of(nodeWright(nodeWright).map(NodeWrightView::status).orElse(PublishedStatus.NONE));
+    return decision.verdicts().stream().map(each -> new Finding(nodeWright, completed(each, stored))).toList();
+  }
+
+  /// Adds what only the operator can know: start times, and requests that the API server rejected.
+  private static Verdict completed(Verdict wait, HeldNodes stored) {
+    boolean configMap = wait.reason() == Reason.WAITS_FOR_CONFIG_MAP;
+    if (!configMap && wait.reason() != Reason.STARTING) { return stored.dated(wait, wait.since()); }
+    return stored.find(Reason.NAME_TAKEN).filter(taken -> configMap || taken.node().equals(wait.node()))
+        .or(() -> stored.find(Reason.REFUSED).filter(rejected -> rejected.packageName().equals(wait.packageName())))
+        .map(rejected -> rejected.on(wait.node())).orElse(wait);
   }
 
   /// The published status of a node for a NodeWright.

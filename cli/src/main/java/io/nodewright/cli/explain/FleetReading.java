@@ -21,6 +21,7 @@ import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.Refused;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.EngineSettings;
@@ -33,12 +34,14 @@ import io.nodewright.engine.snapshot.PolicyView;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads from the API server what an operator sees of a fleet, through the same views.
@@ -48,10 +51,11 @@ final class FleetReading {
 
   private final ApiServer api;
   private final String namespace;
-  private final EngineSettings settings;
+  private final Function<String, EngineSettings> settings;
 
   /// @param namespace of the operator
-  FleetReading(ApiServer api, String namespace, EngineSettings settings) {
+  /// @param settings given the agent image to assume if the operator's is unknown
+  FleetReading(ApiServer api, String namespace, Function<String, EngineSettings> settings) {
     this.api = api;
     this.namespace = namespace;
     this.settings = settings;
@@ -60,18 +64,23 @@ final class FleetReading {
   /// All but the pods of nodes that drain, which a decision has to ask for first.
   FleetSnapshot read() {
     SortedMap<String, NodeWrightView> nodeWrights = new NodeWrights(api).list();
-    return new FleetSnapshot(
-        settings,
+    SortedMap<String, List<JobFacts>> jobs = jobs();
+ return new FleetSnapshot(settings.apply(latestAgentImage(jobs, nodeWrights)),
         nodes(),
         nodeWrights,
-        policies(),
-        jobs(),
+        policies(), jobs,
         configMaps(),
         metadata(),
         Map.of(),
         new TreeMap<>(),
         new PodsSeen(new TreeMap<>(), guarded(nodeWrights), new TreeMap<>()),
         new TreeMap<>());
+  }
+
+  /// With a wrong agent image every failed Job would look outdated and about to be retried.
+  private static String latestAgentImage(Map<String, List<JobFacts>> jobs, Map<String, NodeWrightView> nodeWrights) {
+    List<String> overrides = nodeWrights.values().stream().flatMap(each -> each.spec().packages().values().stream()).map(PackageSpec::agentImageOverride).toList();
+    return jobs.values().stream().flatMap(List::stream).filter(job -> !overrides.contains(job.template().agentImage())).max(Comparator.comparing(JobFacts::created)).map(job -> job.template().agentImage()).orElse("");
   }
 
   /// The same with the pods of these nodes. What a budget refused is remembered by the operator

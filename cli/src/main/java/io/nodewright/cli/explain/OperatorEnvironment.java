@@ -12,9 +12,9 @@ final class OperatorEnvironment {
 
   private OperatorEnvironment() {}
 
-  static EngineSettings read(Map<String, String> environment, String version) {
+  static EngineSettings read(Map<String, String> environment, String version, String agentImage) {
     EngineSettings standard =
-        EngineSettings.standard(environment.getOrDefault("AGENT_IMAGE", ""), version);
+        EngineSettings.standard(environment.getOrDefault("AGENT_IMAGE", agentImage), version);
     return new EngineSettings(
         standard.agentImage(),
         version,

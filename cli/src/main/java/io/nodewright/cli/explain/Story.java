@@ -1,5 +1,6 @@
 package io.nodewright.cli.explain;
 
+import java.util.Comparator;
 import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.explain.Explanation.Finding;
 import io.nodewright.engine.status.Since;
@@ -48,8 +49,7 @@ public final class Story {
     return lines;
   }
 
-  /// What is said of a node as a whole is not said again of each of its packages; what is said of
-  /// the NodeWright comes first.
+  /// Omits packages that only repeat their node's reason. The NodeWright comes first, then failures.
   private static List<Finding> worthALine(List<Finding> findings) {
     Set<Subject> ofNodes = new HashSet<>();
     for (Finding each : findings) {
@@ -61,6 +61,7 @@ public final class Story {
     findings.stream().filter(each -> each.verdict().node().isEmpty()).forEach(kept::add);
     findings.stream()
         .filter(each -> !each.verdict().node().isEmpty())
+.sorted(Comparator.comparing((Finding each) -> each.verdict().reason().severity() != Verdict.Severity.FAILED))
         .filter(each -> each.verdict().packageName().isEmpty() || !ofNodes.contains(onNode(each)))
         .forEach(kept::add);
     return kept;
@@ -82,11 +83,11 @@ public final class Story {
             + (head.isEmpty() ? "" : head + ": ")
             + subject.message()
             + since(first.verdict(), now));
-    String wayOut = WayOut.of(first.nodeWright(), first.verdict(), same.size() > 1);
-    if (!wayOut.isEmpty()) {
-      lines.add("    remedy: " + wayOut);
+    String remedy = Remedy.of(first.nodeWright(), first.verdict(), same.size() > 1);
+    if (!remedy.isEmpty()) {
+      lines.add("    remedy: " + remedy);
     }
-    String deeper = DeeperLook.of(first.nodeWright(), first.verdict());
+    String deeper = DiagnosticCommand.of(first.nodeWright(), first.verdict());
     if (!deeper.isEmpty()) {
       lines.add("    details: " + deeper);
     }
@@ -107,8 +108,8 @@ public final class Story {
         case Since.At(var time) -> json.put("since", time.toString());
         case Since.Unknown _ -> json.putNull("since");
       }
-      json.put("release", WayOut.of(each.nodeWright(), verdict, false));
-      json.put("lookDeeper", DeeperLook.of(each.nodeWright(), verdict));
+      json.put("release", Remedy.of(each.nodeWright(), verdict, false));
+      json.put("lookDeeper", DiagnosticCommand.of(each.nodeWright(), verdict));
       document.add(json);
     }
     return document;

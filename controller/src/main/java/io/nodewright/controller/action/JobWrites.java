@@ -1,5 +1,6 @@
 package io.nodewright.controller.action;
 
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -15,6 +16,7 @@ import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.cache.JobReads;
 import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.InterruptJob;
@@ -22,6 +24,7 @@ import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.snapshot.Refusal;
+import java.util.List;
 import java.util.Optional;
 
 /// Writes Jobs and their pods. Job names are deterministic, so a create that finds our own Job has
@@ -96,8 +99,19 @@ final class JobWrites {
   }
 
   Outcome note(Action.NoteOnJob action) {
-    return patch(action.seen(), JobPatches.note(action));
-  }
+    List<Event> events = action.wantsPodRejection() ? failedCreates(action.seen()) : List.of();
+ return patch(action.seen(), JobPatches.note(action, events));
+ }
+
+ private List<Event> failedCreates(JobFacts job) {
+ try {
+ return api.list(Query.in(namespace, Event.class).withField("involvedObject.uid", job.uid()).withField("reason", "FailedCreate"));
+ } catch (KubernetesClientException e) {
+ if (e.getCode() == 403) {
+ return List.of(); // the Role of an older chart
+ }
+ throw e;
+ } }
 
   Outcome prune(Action.PruneAttempt action) {
     Optional<Pod> going = deletions.delete(Ref.pod(namespace, action.pod()), action.uid());

@@ -3,6 +3,7 @@ package io.nodewright.engine.action;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.PodRejection;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.ConfigMapView;
@@ -198,6 +199,11 @@ public sealed interface Action {
     /// Copies the notes.
     public NoteOnJob {
       told = Collections.unmodifiableSortedSet(new TreeSet<>(told));
+    }
+
+    /// Whether the executor should complete the note from the Job's `FailedCreate` events.
+    public boolean wantsPodRejection() {
+      return !PodRejection.of(told).equals(PodRejection.of(seen.told()));
     }
   }
 

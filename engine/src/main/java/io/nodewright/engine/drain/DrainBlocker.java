@@ -34,7 +34,7 @@ public record DrainBlocker(String namespace, String name, BlockReason reason, St
   }
 
   /// Whether it speaks of that pod.
-  boolean isOf(PodRef pod) {
+  public boolean isOf(PodRef pod) {
     return namespace.equals(pod.namespace()) && name.equals(pod.name());
   }
 

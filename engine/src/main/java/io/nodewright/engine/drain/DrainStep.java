@@ -142,6 +142,11 @@ public sealed interface DrainStep {
               () ->
                   recorded.stream()
                       .filter(blocker -> blocker.reason().fromEviction() && blocker.isOf(pod))
+                      .filter(
+                          _ ->
+                              pods.stream()
+                                  .noneMatch(
+                                      each -> each.disruptionAllowed() && each.ref().equals(pod)))
                       .findFirst());
     }
 

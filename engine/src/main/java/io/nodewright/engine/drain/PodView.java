@@ -2,6 +2,7 @@ package io.nodewright.engine.drain;
 
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.rollout.Toleration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -34,7 +35,21 @@ public record PodView(
     boolean terminating,
     boolean emptyDir,
     String controllerUid,
-    boolean disruptionAllowed) {
+    boolean disruptionAllowed,
+    Termination termination) {
+
+  /// A pod's pending deletion.
+  ///
+  /// @param due `metadata.deletionTimestamp`, the end of the grace period
+  public record Termination(Instant due, List<String> finalizers) {
+    /// No deletion has been observed.
+    public static final Termination NONE = new Termination(Instant.MAX, List.of());
+
+    /// When the pod counts as stuck: a minute after its grace period.
+    public Instant stuckAt() {
+      return due.equals(Instant.MAX) ? due : due.plusSeconds(60);
+    }
+  }
 
   /// A pod whose controller is not identified.
   public PodView(
@@ -60,7 +75,8 @@ public record PodView(
         terminating,
         emptyDir,
         "",
-        false);
+        false,
+        Termination.NONE);
   }
 
   private static final Taint CORDON =
@@ -102,7 +118,8 @@ public record PodView(
         true,
         emptyDir,
         controllerUid,
-        disruptionAllowed);
+        disruptionAllowed,
+        termination);
   }
 
   /// The same pod after a successful dry-run eviction.
@@ -119,7 +136,8 @@ public record PodView(
         terminating,
         emptyDir,
         controllerUid,
-        true);
+        true,
+        termination);
   }
 
   /// Whether it is a workload that a drain leaves running only because it tolerates the cordon.

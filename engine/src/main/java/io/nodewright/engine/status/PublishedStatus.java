@@ -74,6 +74,26 @@ public record PublishedStatus(
     compartments = ByName.copyOf(compartments);
   }
 
+  /// This status with other conditions.
+  public PublishedStatus withConditions(List<Condition> others) {
+    return new PublishedStatus(
+        status,
+        present,
+        observedGeneration,
+        nodeStatus,
+        nodeState,
+        nodesInProgress,
+        completeNodes,
+        packageList,
+        others,
+        nodePriority,
+        nodeOrderOffset,
+        nodeOrder,
+        nodeBootIds,
+        configUpdates,
+        compartments);
+  }
+
   /// One compartment (01 §4.1).
   ///
   /// @param matched nodes assigned

@@ -1,15 +1,13 @@
 package io.nodewright.engine.status;
 
-/// Why a node, or a package on it, is where it is: what it does or waits for, since when, and what
-/// would release it. Status, conditions, events, metrics and the command line render verdicts; none
-/// has an opinion of its own.
+/// A wait reason: what a node, or a package on it, is doing or waiting for. The `NodesHeld`
+/// condition, its events, the waiting-nodes metric and `explain` all render this value.
 ///
-/// @param node the node; empty when the verdict is on a package on all nodes
-/// @param packageName the package; empty when the verdict is on the node as a whole
-/// @param reason one word for programs
-/// @param message one sentence for people
-/// @param since since when, as far as it can be known
-/// @param release what would release it, for people; empty when nothing needs to
+/// @param node empty if it applies to a package on all nodes
+/// @param packageName empty if it applies to the whole node
+/// @param message the cause, including the cluster's own message if there is one
+/// @param since when the wait began
+/// @param release the remedy; empty if none is needed
 public record Verdict(
     String node, String packageName, Reason reason, String message, Since since, String release) {
 
@@ -20,46 +18,83 @@ public record Verdict(
         : new Verdict(other, packageName, reason, message, since, release);
   }
 
-  /// What a node or package does or waits for.
+  /// How much attention a reason needs, in ascending order.
+  public enum Severity {
+    /// Not a wait.
+    NONE,
+    /// A normal part of a rollout.
+    ROUTINE,
+    /// Held by a setting or a safeguard.
+    HELD,
+    /// Unlikely to end without intervention.
+    BLOCKED,
+    /// Retries or time have run out.
+    FAILED
+  }
+
+  /// What a node or package is doing or waiting for.
   public enum Reason {
-    COMPLETE,
-    RUNNING,
-    STARTING,
-    RETRYING,
-    TIMED_OUT,
-    WAITS_FOR_BATCH,
-    WAITS_FOR_ORDER,
-    WAITS_FOR_DEPENDENCY,
-    WAITS_FOR_SERIAL_TURN,
-    WAITS_FOR_JOB_TO_GO,
-    WAITS_FOR_CONFIG_MAP,
-    WAITS_FOR_WRITE,
-    WAITS_FOR_CORDON,
-    WAITS_FOR_PODS_TO_BE_SEEN,
-    WAITS_FOR_PROTECTED_PODS,
-    DRAINING,
-    DRAIN_BLOCKED,
-    DRAIN_TIMED_OUT,
-    WAITS_FOR_INTERRUPT,
-    CONFIG_CHANGE_HELD,
-    CONFIG_CHANGE_OPENING,
-    UNINSTALL_SUPERSEDED,
-    RECORD_TOO_LARGE,
-    REBOOTED,
-    WAITS_FOR_TAINT,
-    WAITS_FOR_OTHERS,
-    IGNORED,
-    TAINTED,
-    PAUSED,
-    DISABLED,
-    POLICY_MISSING,
-    STATE_UNREADABLE,
-    NAME_TAKEN,
-    REFUSED,
-    SPEC_UNUSABLE,
-    BEING_DELETED,
-    BUDGET_EXHAUSTED,
-    UNSUPPORTED_OS,
-    MIGRATION_HELD
+    COMPLETE("Complete", Severity.NONE),
+    RUNNING("Running", Severity.NONE),
+    STARTING("Starting", Severity.NONE),
+    RETRYING("StageRetrying", Severity.BLOCKED),
+    TIMED_OUT("StageFailed", Severity.FAILED),
+    WAITS_FOR_BATCH("Batch", Severity.ROUTINE),
+    WAITS_FOR_ORDER("EarlierNodeWright", Severity.ROUTINE),
+    WAITS_FOR_DEPENDENCY("Dependency", Severity.ROUTINE),
+    WAITS_FOR_SERIAL_TURN("Serial", Severity.ROUTINE),
+    WAITS_FOR_JOB_TO_GO("JobTerminating", Severity.ROUTINE),
+    WAITS_FOR_CONFIG_MAP("ConfigMapPending", Severity.ROUTINE),
+    WAITS_FOR_WRITE("Recording", Severity.NONE),
+    WAITS_FOR_CORDON("Cordoning", Severity.NONE),
+    WAITS_FOR_PODS_TO_BE_SEEN("ListingPods", Severity.ROUTINE),
+    WAITS_FOR_PROTECTED_PODS("NonInterruptPodsRunning", Severity.HELD),
+    DRAINING("Draining", Severity.ROUTINE),
+    DRAIN_BLOCKED("DrainBlocked", Severity.BLOCKED),
+    DRAIN_TIMED_OUT("DrainTimeout", Severity.FAILED),
+    WAITS_FOR_INTERRUPT("Interrupt", Severity.ROUTINE),
+    CONFIG_CHANGE_HELD("ConfigHeld", Severity.ROUTINE),
+    CONFIG_CHANGE_OPENING("ConfigChanging", Severity.NONE),
+    UNINSTALL_SUPERSEDED("UninstallVersionChanged", Severity.BLOCKED),
+    RECORD_TOO_LARGE("NodeStateTooLarge", Severity.BLOCKED),
+    REBOOTED("Rebooted", Severity.ROUTINE),
+    WAITS_FOR_TAINT("Tainting", Severity.ROUTINE),
+    WAITS_FOR_OTHERS("RuntimeRequired", Severity.ROUTINE),
+    IGNORED("Ignored", Severity.HELD),
+    TAINTED("TaintNotTolerable", Severity.BLOCKED),
+    PAUSED("Paused", Severity.HELD),
+    DISABLED("Disabled", Severity.HELD),
+    POLICY_MISSING("DeploymentPolicyNotFound", Severity.BLOCKED),
+    STATE_UNREADABLE("NodeStateMalformed", Severity.BLOCKED),
+    NAME_TAKEN("NameConflict", Severity.BLOCKED),
+    REFUSED("RequestRejected", Severity.BLOCKED),
+    SPEC_UNUSABLE("InvalidSpec", Severity.BLOCKED),
+    BEING_DELETED("Deleting", Severity.ROUTINE),
+    BUDGET_EXHAUSTED("BudgetExhausted", Severity.HELD),
+    UNSUPPORTED_OS("NotLinux", Severity.NONE),
+    MIGRATION_HELD("MigrationHeld", Severity.BLOCKED),
+    ROLLOUT_STOPPED("RolloutStopped", Severity.HELD),
+    POD_PENDING("PodPending", Severity.ROUTINE),
+    POD_REJECTED("PodRejected", Severity.BLOCKED),
+    POD_STUCK_TERMINATING("PodStuckTerminating", Severity.BLOCKED),
+    LEFTOVER_POD("LeftoverPod", Severity.BLOCKED);
+
+    private final String word;
+    private final Severity severity;
+
+    Reason(String word, Severity severity) {
+      this.word = word;
+      this.severity = severity;
+    }
+
+    /// The name in conditions, events and metrics.
+    public String word() {
+      return word;
+    }
+
+    /// Decides which of a node's reasons is reported.
+    public Severity severity() {
+      return severity;
+    }
   }
 }

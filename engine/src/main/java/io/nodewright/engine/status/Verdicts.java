@@ -1,12 +1,13 @@
 package io.nodewright.engine.status;
 
+import io.nodewright.engine.status.Verdict.Reason;
+import io.nodewright.engine.status.Verdict.Severity;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.RandomAccess;
 
-/// An unmodifiable list of verdicts on many nodes, of which most are told what others are told.
-/// Each is made when it is asked for: an operator asks for none.
+/// An unmodifiable list of wait reasons in which nodes share equal entries.
 public final class Verdicts extends AbstractList<Verdict> implements RandomAccess {
 
   private final List<String> nodes;
@@ -51,6 +52,40 @@ public final class Verdicts extends AbstractList<Verdict> implements RandomAcces
     public Verdicts build() {
       return new Verdicts(nodes, said);
     }
+  }
+
+  /// The most severe wait reason of each node, if it is at least `minimum`. A node with a running
+  /// package has no routine wait.
+  ///
+  /// @param verdicts of a decision, in which the entries of a node are adjacent
+  public static List<Verdict> perNode(List<Verdict> verdicts, Severity minimum) {
+    List<Verdict> shared = verdicts instanceof Verdicts lazy ? lazy.said : verdicts;
+    List<Verdict> worst = new ArrayList<>();
+    for (int i = 0; i < shared.size(); i++) {
+      Reason reason = shared.get(i).reason();
+      if (reason.severity().compareTo(minimum) < 0 && reason != Reason.RUNNING) {
+        continue;
+      }
+      Verdict verdict = verdicts.get(i);
+      if (worst.isEmpty() || !worst.getLast().node().equals(verdict.node())) {
+        worst.add(verdict);
+      } else if (outranks(verdict, worst.getLast())) {
+        worst.set(worst.size() - 1, verdict);
+      }
+    }
+    worst.removeIf(each -> each.node().isEmpty() || each.reason() == Reason.RUNNING);
+    return worst;
+  }
+
+  private static boolean outranks(Verdict one, Verdict other) {
+    int order = one.reason().severity().compareTo(other.reason().severity());
+    if (one.reason() == Reason.RUNNING) {
+      return other.reason().severity() == Severity.ROUTINE;
+    }
+    if (other.reason() == Reason.RUNNING) {
+      return one.reason().severity() != Severity.ROUTINE;
+    }
+    return order > 0 || (order == 0 && one.packageName().isEmpty());
   }
 
   @Override

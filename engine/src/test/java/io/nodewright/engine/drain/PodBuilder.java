@@ -2,6 +2,7 @@ package io.nodewright.engine.drain;
 
 import io.nodewright.engine.drain.PodView.Controller;
 import io.nodewright.engine.rollout.Toleration;
+import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,6 +22,7 @@ public final class PodBuilder {
   private Controller controller = Controller.OTHER;
   private boolean terminating;
   private boolean emptyDir;
+  private PodView.Termination termination = PodView.Termination.NONE;
 
   private PodBuilder(String name) {
     this.name = name;
@@ -82,6 +84,11 @@ public final class PodBuilder {
     return this;
   }
 
+  public PodBuilder deletedAt(Instant due, String... finalizers) {
+    termination = new PodView.Termination(due, List.of(finalizers));
+    return terminating();
+  }
+
   public PodBuilder emptyDir() {
     emptyDir = true;
     return this;
@@ -98,6 +105,9 @@ public final class PodBuilder {
         ofPackage,
         controller,
         terminating,
-        emptyDir);
+        emptyDir,
+        "",
+        false,
+        termination);
   }
 }

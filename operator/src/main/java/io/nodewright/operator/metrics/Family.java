@@ -7,6 +7,7 @@ enum Family {
   STATUS("status", "1 for the current status of the NodeWright, 0 for the others.", "status"),
   NODE_STATUS("node_status_count", "Nodes by their status for the NodeWright.", "status"),
   NODE_TARGET("node_target_count", "Nodes that the NodeWright selects.", Subject.NODEWRIGHT),
+  WAITING("waiting_nodes", "Nodes by their most severe wait reason.", "reason severity"),
   PACKAGE_STATE(
       "package_state_count",
       "Nodes by the state of the package's current stage.",

@@ -46,7 +46,8 @@ final class NodeWrightMetrics implements MultiCollector {
     PolicyView policy = seen.policies().get(subject.spec().deploymentPolicy());
     Numbers before = byName.get(subject.name());
     if (before == null || !before.of(subject, policy, decision.status())) {
-      byName.put(subject.name(), new Numbers(subject, policy, decision.status()));
+      byName.put(
+          subject.name(), new Numbers(subject, policy, decision.status(), decision.verdicts()));
     }
   }
 
@@ -73,7 +74,7 @@ final class NodeWrightMetrics implements MultiCollector {
     byFamily.forEach(
         (family, samples) -> {
           all.add(gauge(family.metric(), family.help(), family.labels(), samples));
-          if (older) {
+          if (older && family != Family.WAITING) {
             all.add(gauge(family.olderMetric(), family.olderHelp(), family.olderLabels(), samples));
           }
         });

@@ -13,9 +13,15 @@ import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.PublishedStatus.CompartmentStatus;
 import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import io.nodewright.engine.status.Verdict.Severity;
+import io.nodewright.engine.status.Verdicts;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +35,19 @@ final class Numbers {
   private final NodeWrightView subject;
   private final @Nullable PolicyView policy;
   private final PublishedStatus status;
+  private final List<Verdict> waits;
   private @Nullable List<Sample> counted;
 
   /// Keeps what is to be counted.
   ///
   /// @param policy that the NodeWright names; null when there is none of that name
   /// @param status as the reconcile derived it, also when it is not stored so
-  Numbers(NodeWrightView subject, @Nullable PolicyView policy, PublishedStatus status) {
+  Numbers(
+      NodeWrightView subject,
+      @Nullable PolicyView policy,
+      PublishedStatus status,
+      List<Verdict> waits) {
+    this.waits = waits;
     this.subject = subject;
     this.policy = policy;
     this.status = status;
@@ -44,7 +56,9 @@ final class Numbers {
   /// Whether they are the numbers of these, too: what is the same object says the same.
   @SuppressWarnings("ReferenceEquality")
   boolean of(NodeWrightView otherSubject, @Nullable PolicyView otherPolicy, PublishedStatus other) {
-    return subject == otherSubject && policy == otherPolicy && status == other;
+    return subject == otherSubject
+        && policy == otherPolicy
+        && status == other;
   }
 
   /// The numbers; counted once, by who asks first.
@@ -68,6 +82,17 @@ final class Numbers {
         .counts()
         .forEach((each, count) -> samples.add(sample(Family.NODE_STATUS, count, each.word())));
     samples.add(sample(Family.NODE_TARGET, status.nodeStatus().size()));
+    Map<Reason, Integer> waiting = new EnumMap<>(Reason.class);
+    Verdicts.perNode(waits, Severity.ROUTINE)
+        .forEach(wait -> waiting.merge(wait.reason(), 1, Integer::sum));
+    waiting.forEach(
+        (reason, count) ->
+            samples.add(
+                sample(
+                    Family.WAITING,
+                    count,
+                    reason.word(),
+                    reason.severity().name().toLowerCase(Locale.ROOT))));
     packages().forEach((ref, package_) -> samples.addAll(package_.samples(ref)));
     status.compartments().forEach((name, each) -> samples.addAll(compartment(name, each)));
     return List.copyOf(samples);

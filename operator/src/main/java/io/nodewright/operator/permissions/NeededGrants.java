@@ -86,6 +86,7 @@ public final class NeededGrants {
   private void atHome() {
     String[] six = {"get", "list", "watch", "create", "patch", "delete"};
     home("batch", "jobs", List.of(), MANAGER, "no stage runs", six);
+    home(CORE, "events", List.of(), MANAGER, "rejected pods are reported without a cause", "list");
     home(CORE, "configmaps", List.of(), MANAGER, "packages lack their configuration", six);
   }
 

@@ -250,7 +250,7 @@ class ExpositionTest {
     NodeWrightView subject = Objects.requireNonNull(fleet.nodeWrights().get("tuning"));
     PolicyView policy = fleet.policies().get("careful");
     PublishedStatus status = busy.decision().status();
-    Numbers numbers = new Numbers(subject, policy, status);
+    Numbers numbers = new Numbers(subject, policy, status, List.of());
     assertSame(numbers.samples(), numbers.samples());
     assertTrue(numbers.of(subject, policy, status));
     assertFalse(numbers.of(subject, policy, busy.decision().status()));

@@ -6,15 +6,21 @@ import static io.nodewright.operator.metrics.Seen.named;
 import static io.nodewright.operator.metrics.Seen.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.nodewright.engine.Decision;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Strategy;
+import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +35,17 @@ class SeriesLifeTest {
   private final OperatorMetrics metrics =
       new OperatorMetrics(
           true, leads::get, name -> !gone.contains(name), "lease", new RequestCounter());
+
+  @Test
+  void aWaitingNodeCountsOnceUnderItsMostSevereReason() {
+    Decision idle = aNodeWright().decision();
+    List<Verdict> waits = Stream.of(Reason.WAITS_FOR_BATCH, Reason.TIMED_OUT).map(reason -> new Verdict("n1", "", reason, "", new Since.Unknown(), "")).toList();
+    metrics.decided(aNodeWright().fleet(), new Decision(idle.nodeWright(), List.of(), List.of(), waits, idle.status(), List.of(), idle.lookAgainAt()));
+    assertEquals(Set.of("StageFailed"), scrape().values("nodewright_waiting_nodes", "reason"));
+
+    pass(aNodeWright());
+    assertEquals(Set.of(), scrape().metrics("nodewright_waiting_nodes"));
+  }
 
   @Test
   @DisplayName("O18 all series of a deleted NodeWright are gone, those of others stay")

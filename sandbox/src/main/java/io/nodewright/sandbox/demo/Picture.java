@@ -95,49 +95,7 @@ record Picture(List<String> lines) {
   }
 
   private static boolean waits(Verdict verdict) {
-    return switch (verdict.reason()) {
-      case COMPLETE,
-          RUNNING,
-          STARTING,
-          WAITS_FOR_WRITE,
-          WAITS_FOR_CORDON,
-          WAITS_FOR_PODS_TO_BE_SEEN,
-          WAITS_FOR_JOB_TO_GO,
-          CONFIG_CHANGE_OPENING ->
-          false;
-      case RETRYING,
-          TIMED_OUT,
-          WAITS_FOR_BATCH,
-          WAITS_FOR_ORDER,
-          WAITS_FOR_DEPENDENCY,
-          WAITS_FOR_SERIAL_TURN,
-          WAITS_FOR_CONFIG_MAP,
-          CONFIG_CHANGE_HELD,
-          UNINSTALL_SUPERSEDED,
-          RECORD_TOO_LARGE,
-          REBOOTED,
-          WAITS_FOR_TAINT,
-          WAITS_FOR_OTHERS,
-          IGNORED,
-          TAINTED,
-          PAUSED,
-          DISABLED,
-          POLICY_MISSING,
-          STATE_UNREADABLE,
-          NAME_TAKEN,
-          REFUSED,
-          SPEC_UNUSABLE,
-          BUDGET_EXHAUSTED,
-          UNSUPPORTED_OS,
-          MIGRATION_HELD,
-          WAITS_FOR_PROTECTED_PODS,
-          DRAINING,
-          DRAIN_BLOCKED,
-          DRAIN_TIMED_OUT,
-          WAITS_FOR_INTERRUPT,
-          BEING_DELETED ->
-          true;
-    };
+    return verdict.reason().severity() != Verdict.Severity.NONE && verdict.reason() != Verdict.Reason.WAITS_FOR_PODS_TO_BE_SEEN && verdict.reason() != Verdict.Reason.WAITS_FOR_JOB_TO_GO && verdict.reason() != Verdict.Reason.POD_PENDING;
   }
 
   private static Optional<Verdict> verdict(Decision decision, String node, String packageName) {

@@ -26,12 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 class JavaApiTest {
   private static final Path BASELINE = PreviousRelease.FIXTURES.resolve("api-signatures.jar");
 
-  /// All of `api` and `engine`, the sandbox launcher, and the types that the launcher exposes.
+  /// `api`, `engine` except `engine.internal`, the sandbox launcher, and the types that the launcher exposes.
   private static final Pattern PUBLIC_API =
       Pattern.compile(
           """
           io\\.nodewright\\.(
-            (api|engine)\\..*
+            (api|engine)\\.(?!internal\\.).*
             | sandbox\\.[^.]+
             | sandbox\\.\\w+\\.(BackOff|ControlPlane|DemoMain|HollowStep|Image|ImageStore
                 |KubeletFaults|WorkloadEnd|WorkloadLog|ContainerRuntime\\$Reporting)(\\$.*)?)

@@ -1,0 +1,44 @@
+package io.nodewright.cli.explain;
+
+import io.nodewright.engine.status.Verdict;
+
+/// The engine's remedy for a wait, or the plugin command that applies it.
+final class Remedy {
+
+  private static final String PLUGIN = "kubectl nodewright ";
+
+  private Remedy() {}
+
+  /// The line; empty where nothing has to be released.
+  ///
+  /// @param several whether it is said of several nodes at once, so that none can be named
+  static String of(String nodeWright, Verdict verdict, boolean several) {
+    String node = several || verdict.node().isEmpty() ? "<node>" : verdict.node();
+    String release = verdict.release();
+    return switch (verdict.reason()) {
+      case PAUSED -> PLUGIN + "resume " + nodeWright;
+      case DISABLED -> PLUGIN + "enable " + nodeWright;
+      case IGNORED -> PLUGIN + "node unignore " + node;
+      case RETRYING ->
+          release.isEmpty()
+              ? "wait for the retry, or fix the cause and run "
+                  + PLUGIN
+                  + "package rerun %s --nodewright %s --node %s"
+                      .formatted(verdict.packageName(), nodeWright, node)
+              : release;
+      case CONFIG_CHANGE_HELD ->
+          release.isEmpty()
+              ? "wait for the package to complete with the old config, or revert the change"
+              : release;
+      case STATE_UNREADABLE ->
+          release
+              + "; to start over: "
+              + PLUGIN
+              + "node reset "
+              + node
+              + " --nodewright "
+              + nodeWright;
+      default -> release;
+    };
+  }
+}

@@ -1,0 +1,173 @@
+package io.nodewright.engine.internal;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.NodeActions;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.cache.CachingPlanner;
+import io.nodewright.engine.internal.cache.PlanCache;
+import io.nodewright.engine.internal.cache.Validity;
+import io.nodewright.engine.internal.facts.Deletion;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.ConfigGates;
+import io.nodewright.engine.internal.plan.Departures;
+import io.nodewright.engine.internal.plan.NodePlans;
+import io.nodewright.engine.internal.plan.OwnedConfigMaps;
+import io.nodewright.engine.internal.plan.PlannedNode;
+import io.nodewright.engine.internal.plan.RequeueAfter;
+import io.nodewright.engine.internal.plan.TaintWork;
+import io.nodewright.engine.internal.report.StatusActions;
+import io.nodewright.engine.internal.report.StatusReport;
+import io.nodewright.engine.internal.report.UnsupportedNodes;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdicts;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/// One reconcile of one NodeWright: facts, admission, planning, reporting.
+public final class Reconcile {
+  private final ReconcileContext context;
+  private final CachingPlanner planner;
+  private final Scope scope;
+  private final Departures departures;
+  private final List<NodeActions> nodeActions = new ArrayList<>();
+  private final List<Action> own = new ArrayList<>();
+  private final Verdicts.Builder verdicts;
+
+  /// The parts of a decision.
+  public record Result(
+      List<NodeActions> nodes,
+      List<Action> own,
+      List<Verdict> verdicts,
+      PublishedStatus status,
+      Instant requeueAt,
+      SortedSet<String> podsWanted,
+      SortedMap<String, String> emitted,
+      Validity validity) {}
+
+  public Reconcile(ReconcileContext context, PlanCache cache) {
+    this.context = context;
+    this.planner = cache.planner(context);
+    this.scope = planner.scope();
+    this.departures = new Departures(scope);
+    this.verdicts = new Verdicts.Builder((1 + context.packages().size()) * scope.nodes().size());
+  }
+
+  public Result run(Function<Scope, List<AdmissionCheck>> checks) {
+    NodeWrightView view = context.view();
+    if (!view.finalizer()) {
+      if (!view.deleting()) {
+        own.add(new Action.AddFinalizer(view)); // no node is changed until it is stored
+      }
+      return result(view.status(), NodePlans.NONE, false);
+    }
+    if (new Deletion(scope).readyToRelease()) {
+      return result(finishDeletion(), NodePlans.NONE, false);
+    }
+
+    Batches batches = planner.admit(checks.apply(scope));
+
+    ConfigGates gates = new ConfigGates(context, scope);
+    NodePlans plans = planner.plan(batches, gates, verdicts);
+    plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
+    verdicts.addAll(gates.verdicts());
+    verdicts.addAll(UnsupportedNodes.verdicts(scope));
+    nodeActions.addAll(TaintWork.newNodes(context, verdicts));
+    nodeActions.addAll(departures.outOfScope(scope.outside()));
+    if (!view.deletingDependents()) {
+      own.addAll(new OwnedConfigMaps(context, scope).actions());
+    }
+    own.addAll(gates.actions(scope.outside()));
+
+    StatusReport report = new StatusReport(scope, planner.order(), plans, batches, gates);
+    return result(report.publish(verdicts.build(), own), plans, gates.anyHeld());
+  }
+
+  /// Releases every node, then removes the finalizer.
+  private PublishedStatus finishDeletion() {
+    // Writes in flight may still add something to release.
+    boolean released = !context.seen().busyNodes().containsValue(context.name());
+    for (NodeContext node : departures.touchedAnywhere(scope).values()) {
+      departures.releaseNode(node).ifPresent(nodeActions::add);
+      released &= departures.released(node);
+      departures.blockingJob(node).ifPresent(verdicts::add);
+    }
+    nodeActions.addAll(departures.outOfScope(List.of()));
+    if (released) {
+      own.add(new Action.RemoveFinalizer(context.view()));
+      return context.view().status();
+    }
+    return new StatusActions(scope, own).publishDeletion(verdicts.build());
+  }
+
+  private Result result(PublishedStatus status, NodePlans plans, boolean configHeld) {
+    nodeActions.sort(
+        Comparator.comparing((NodeActions each) -> !each.atWork())
+            .thenComparing(NodeActions::node));
+    SortedSet<String> podsWanted = new TreeSet<>();
+    SortedMap<String, String> emitted = new TreeMap<>();
+    for (PlannedNode each : plans.individual()) {
+      emitted.putAll(each.plan().told());
+      if (each.plan().podsWanted()) {
+        podsWanted.add(each.node().name());
+      }
+    }
+    Instant now = context.now();
+    Validity validity =
+        new Validity(context.seen(), now, RequeueAfter.at(scope, plans, configHeld));
+    return new Result(
+        nodeActions,
+        confirmed(own),
+        verdicts.build(),
+        status,
+        validity.requeueAt(now),
+        podsWanted,
+        emitted,
+        // A held config change is polled relative to each reconcile, so it has no fixed deadline.
+        configHeld ? new Validity(context.seen(), now, now) : validity);
+  }
+
+  /// What is done for the resource rests on which nodes there are: nodes of the last status that
+  /// are not seen any more are looked for first, so that a list that came back short opens no gate,
+  /// drops no member and lets no NodeWright go.
+  private List<Action> confirmed(List<Action> actions) {
+    if (actions.isEmpty()) {
+      return actions;
+    }
+    SortedSet<String> missing = new TreeSet<>();
+    PublishedStatus before = context.view().status();
+    notSeen(before.nodePriority(), missing);
+    notSeen(before.nodeBootIds(), missing);
+    if (missing.isEmpty()) {
+      return actions;
+    }
+    List<Action> all = new ArrayList<>();
+    all.add(new Action.ConfirmGone(missing));
+    all.addAll(actions);
+    return all;
+  }
+
+  private void notSeen(SortedMap<String, ?> names, SortedSet<String> missing) {
+    ByName<?> there = scope.index().nodes();
+    if (there.placesOf(names).cardinality() == names.size()) {
+      return; // nearly always
+    }
+    for (String name : names.keySet()) {
+      if (!there.containsKey(name)) {
+        missing.add(name);
+      }
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package io.nodewright.engine.internal.admission;
+
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.BatchState;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.Compartments;
+import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.rollout.Membership;
+import io.nodewright.engine.rollout.Rollout;
+import io.nodewright.engine.rollout.RolloutNode;
+import io.nodewright.engine.rollout.RolloutStep;
+import io.nodewright.engine.rollout.Strategy;
+import io.nodewright.engine.snapshot.PolicyView;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+
+/// Runs the admission checks and the batch algorithm, and assigns each node its slot.
+public final class Batches {
+  private static final Held QUEUED =
+      new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "waiting for its batch", "");
+  private static final Held ADMITTED =
+      new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "admitted to the current batch", "");
+
+  private final ReconcileContext context;
+
+  private final Compartments compartments;
+  private final RolloutStep step;
+  private final BitSet picked;
+  private final List<Holds> checked = new ArrayList<>();
+  private final SortedMap<String, Held> compartmentHolds = new TreeMap<>();
+
+  /// @param unrestricted [RolloutNodes#of] for each position in the scope
+  public Batches(Scope scope, List<AdmissionCheck> checks, IntFunction<RolloutNode> unrestricted) {
+    ByName.Builder<RolloutNode> restricted = new ByName.Builder<>(scope.nodes());
+    for (int i = 0; i < scope.nodes().size(); i++) {
+      checked.add(Holds.of(scope.nodes().value(i), checks));
+      restricted.add(scope.nodes().name(i), checked.get(i).restrict(unrestricted.apply(i)));
+    }
+    ByName<RolloutNode> nodes = restricted.build();
+    this.context = scope.context();
+
+    List<String> departed = RolloutNodes.departed(context, scope.outside());
+    this.compartments = compartments(context, scope.representatives().size() + departed.size());
+    // Without the policy the compartments are unknown, so their stored state is left alone.
+    this.step =
+        context.heldByPolicy()
+            ? RolloutStep.standing(remembered())
+            : Rollout.step(
+                remembered(),
+                compartments,
+                nodes,
+                scope.selection(),
+                departed,
+                context.view().deleting(),
+                context.now());
+    this.picked = nodes.placesOf(step.membership().pickedAt());
+    step.holds().forEach((name, hold) -> compartmentHolds.put(name, BudgetMessages.held(hold)));
+    step.membership().batches().forEach(this::holdIfStopped);
+  }
+
+  private void holdIfStopped(String compartment, BatchState batch) {
+    if (batch.shouldStop() && !context.view().deleting()) {
+      String cause =
+          "the rollout stopped after %d consecutive failed batches in compartment %s"
+              .formatted(batch.consecutiveFailures(), compartment);
+      compartmentHolds.put(
+          compartment,
+          new Held(
+              Effect.DELAY,
+              Reason.ROLLOUT_STOPPED,
+              cause,
+              "fix the failed nodes; " + stopRemedy()));
+    }
+  }
+
+  /// How to resume a stopped rollout.
+  public String stopRemedy() {
+    return "it resumes after %skubectl nodewright deployment-policy reset %s"
+        .formatted(resets() ? "a package version change or " : "", context.name());
+  }
+
+  /// Completes a node's admission. It runs only once its membership has been read back from the
+  /// status.
+  ///
+  /// @param position the node's position in the scope
+  public Slot slot(int position, NodeContext node) {
+    Holds holds = checked.get(position);
+    if (picked.get(position) && node.member() && step.running().contains(node.name())) {
+      return new Slot(true, false, step.membership().orderOf(node.name()), holds);
+    }
+    if (picked.get(position) && step.admitted().contains(node.name())) {
+      return new Slot(false, true, 0, holds.and(ADMITTED));
+    }
+    Held held =
+        compartmentHolds.isEmpty() || context.heldByPolicy()
+            ? QUEUED
+            : compartmentHolds.getOrDefault(step.compartmentOf().value(position), QUEUED);
+    return new Slot(false, false, 0, holds.and(held));
+  }
+
+  public Compartments compartments() {
+    return compartments;
+  }
+
+  public RolloutStep step() {
+    return step;
+  }
+
+  private static Compartments compartments(ReconcileContext context, int population) {
+    if (context.view().spec().deploymentPolicy().isEmpty()) {
+      return Compartments.flat(context.view().spec().budget(), population);
+    }
+    return context
+        .policy()
+        .map(policy -> new Compartments(policy.defaults(), policy.compartments()))
+        .orElseGet(Batches::oneByOne);
+  }
+
+  /// While its policy is missing a deletion goes on node by node (05 §10); anything else is held
+  /// elsewhere.
+  private static Compartments oneByOne() {
+    return new Compartments(
+        new CompartmentSpec(
+            CompartmentSpec.DEFAULT,
+            LabelSelector.EVERYTHING,
+            new Budget.Count(1),
+            new Strategy.Fixed(1, Strategy.Thresholds.DEFAULTS)),
+        List.of());
+  }
+
+  /// What the status remembers, with the resets of 05 §9 that a changed package version asks for.
+  private Membership remembered() {
+    PublishedStatus status = context.view().status();
+    SortedMap<String, BatchState> batches = StopRecord.restored(context.view());
+    status.compartments().forEach((name, compartment) -> batches.put(name, compartment.batch()));
+    batches.values().removeIf(state -> state.equals(BatchState.NONE));
+    Membership memory =
+        new Membership(
+            status.nodePriority(), status.nodeOrderOffset(), status.nodeOrder(), batches);
+    if (!context.anyVersionChanged()) {
+      return memory;
+    }
+    Membership restarted = memory.withOrderRestarted(); // 05 §8.11
+    return resets() ? restarted.withBatchesReset() : restarted;
+  }
+
+  /// The setting `resetBatchStateOnCompletion` (05 §9).
+  private boolean resets() {
+    return switch (context.view().spec().resetOnCompletion()) {
+      case YES -> true;
+      case NO -> false;
+      case BY_POLICY -> context.policy().map(PolicyView::resetOnCompletion).orElse(true);
+    };
+  }
+
+  /// What is to be remembered, given the roll-up of this pass: a complete NodeWright remembers no
+  /// batches (05 §9). The last batch is evaluated first, by the pass that sees its nodes stored as
+  /// complete.
+  public Membership membership(Status status) {
+    boolean over = status == Status.COMPLETE && step.membership().pickedAt().isEmpty();
+    return over && resets() ? step.membership().withBatchesReset() : step.membership();
+  }
+}

@@ -1,0 +1,89 @@
+package io.nodewright.engine.internal.admission;
+
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.rollout.Disruption;
+import io.nodewright.engine.rollout.RolloutNode;
+import io.nodewright.engine.rollout.RolloutNode.Outcome;
+import io.nodewright.engine.rollout.RolloutNode.Work;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.List;
+
+/// Describes nodes to the batch algorithm.
+public final class RolloutNodes {
+
+  private RolloutNodes() {}
+
+  /// The node before [Holds#restrict] applies its holds.
+  public static RolloutNode of(NodeContext node) {
+    return new RolloutNode(node.node().labels(), outcome(node), true, work(node), disruption(node));
+  }
+
+  /// What counts against the budget. The ignore label is how users give up a node's slot.
+  private static Disruption disruption(NodeContext node) {
+    return node.ignored() ? Disruption.NONE : new Disruption(cordon(node), work(node) == Work.JOB);
+  }
+
+  private static Disruption.Cordon cordon(NodeContext node) {
+    if (node.record().cordons()) {
+      return Disruption.Cordon.HELD;
+    }
+    if (!node.member() || !node.drain().needed()) {
+      return Disruption.Cordon.NONE;
+    }
+    return node.busy() ? Disruption.Cordon.PENDING : Disruption.Cordon.WANTED;
+  }
+
+  /// Nodes that left the selector and still have the subject's cordon or an unfinished Job.
+  static List<String> departed(ReconcileContext context, List<NodeView> outside) {
+    return outside.stream()
+        .filter(view -> !view.ignored() && view.record(context.name()).touched())
+        .map(view -> new NodeContext(context, view))
+        .filter(node -> node.record().cordons() || work(node) == Work.JOB)
+        .map(NodeContext::name)
+        .toList();
+  }
+
+  private static Outcome outcome(NodeContext node) {
+    if (node.complete() || deletionFinished(node)) {
+      return Outcome.COMPLETE;
+    }
+
+    boolean failed = FailedStages.timeOut(node, node.entries()) || node.drain().timedOut();
+    // What failed on a node that starts over after a reboot is forgotten: it needs its place.
+    if (failed && !node.reboot().due() && !node.ignored()) {
+      return Outcome.ERRORING;
+    }
+    return Outcome.NONE;
+  }
+
+  /// In a deletion a node on which nothing runs and nothing is to be uninstalled is through,
+  /// whatever else stands there half done: its place is free. A list that is under way there may be
+  /// about to create a Job.
+  private static boolean deletionFinished(NodeContext node) {
+    return node.context().view().deleting()
+        && !node.uninstallWork()
+        && !node.unfinishedJob()
+        && !node.busy();
+  }
+
+  /// Whether the node is free again, though the deletion may go on elsewhere for long.
+  public static boolean leftAlone(NodeContext node) {
+    return deletionFinished(node) && !node.context().suspended();
+  }
+
+  private static Work work(NodeContext node) {
+    if (!node.unfinishedJob()) {
+      return Work.NONE;
+    }
+    for (JobFacts job : node.ownJobs()) {
+      if (job.unfinished() && !(job.phase() instanceof JobPhase.Lost)) {
+        return Work.JOB;
+      }
+    }
+    return Work.STRAY_POD;
+  }
+}

@@ -1,0 +1,9 @@
+package io.nodewright.engine.internal.admission;
+
+/// The outcome of admission for one node. It is part of the key of every cached plan.
+///
+/// @param running whether its batch lets it run
+/// @param admittedNow whether it joined a batch in this reconcile, which is not stored yet
+/// @param nodeOrder its `SKYHOOK_NODE_ORDER` if it is running, otherwise 0
+/// @param holds of the checks and of its batch
+public record Slot(boolean running, boolean admittedNow, int nodeOrder, Holds holds) {}

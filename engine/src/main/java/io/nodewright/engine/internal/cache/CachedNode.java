@@ -1,0 +1,44 @@
+package io.nodewright.engine.internal.cache;
+
+import io.nodewright.engine.internal.admission.Slot;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeFacts;
+import io.nodewright.engine.internal.plan.NodePlan;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.ordering.OrderGate;
+import io.nodewright.engine.rollout.RolloutNode;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.List;
+import java.util.Optional;
+
+/// The facts and plan of an idle node, with the inputs they were derived from.
+record CachedNode(
+    NodeView view,
+    List<JobFacts> jobs,
+    Optional<OrderGate.Closed> order,
+    boolean member,
+    NodeFacts facts,
+    RolloutNode rollout,
+    Slot slot,
+    NodePlan plan) {
+  static CachedNode of(NodeContext node, RolloutNode rollout, Slot slot, NodePlan plan) {
+    return new CachedNode(
+        node.node(), node.jobs(), node.order(), node.member(), node.facts(), rollout, slot, plan);
+  }
+
+  /// Whether it was made from what is seen now, but for the rollout and the config gates.
+  @SuppressWarnings("ReferenceEquality") // a view is known again by being the same object
+  boolean validFor(NodeContext now) {
+    return view == now.node()
+        && jobs == now.jobs()
+        && member == now.member()
+        && order.equals(now.order())
+        && now.context().now().isBefore(plan.changesAt())
+        && now.ordinary();
+  }
+
+  /// Whether a plan may be kept.
+  static boolean reusable(NodeContext node, NodePlan plan) {
+    return plan.actions().isEmpty() && plan.told().isEmpty() && plan.plain() && node.ordinary();
+  }
+}

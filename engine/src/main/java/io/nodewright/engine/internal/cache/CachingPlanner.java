@@ -1,0 +1,130 @@
+package io.nodewright.engine.internal.cache;
+
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.admission.RolloutNodes;
+import io.nodewright.engine.internal.admission.Slot;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.index.NodeIndex;
+import io.nodewright.engine.internal.plan.ConfigGates;
+import io.nodewright.engine.internal.plan.NodePlan;
+import io.nodewright.engine.internal.plan.NodePlans;
+import io.nodewright.engine.internal.plan.PlannedNode;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.names.Cursor;
+import io.nodewright.engine.ordering.OrderGate;
+import io.nodewright.engine.rollout.RolloutNode;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.status.Verdicts;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Takes the nodes of one reconcile through facts, admission and planning. Facts and plans are
+/// reused from an identical node or from the previous reconcile; admission never is.
+public final class CachingPlanner {
+  private final OrderGate order;
+  private final CachedNodes cache;
+  private final Scope scope;
+  private final List<Entry> entries = new ArrayList<>();
+
+  private record Entry(
+      NodeContext node,
+      RolloutNode rollout,
+      @Nullable NodeClass shared,
+      @Nullable CachedNode cached) {}
+
+  CachingPlanner(ReconcileContext context, NodeIndex index, OrderGate order, CachedNodes cache) {
+    this.order = order;
+    this.cache = cache;
+    ByName<NodeView> views = index.nodes();
+    BitSet inScope = Scope.select(context.view(), index, context.runtimeGate());
+    BitSet members = views.placesOf(context.view().status().nodePriority());
+    NodeClasses classes = new NodeClasses(context, index);
+    Cursor<CachedNode> cached = cache.all().cursor();
+    ByName.Builder<NodeContext> nodes = new ByName.Builder<>(views);
+    ByName.Builder<NodeContext> representatives = new ByName.Builder<>(views);
+    List<NodeView> outside = new ArrayList<>();
+    for (int i = 0; i < views.size(); i++) {
+      if (!inScope.get(i)) {
+        outside.add(views.value(i));
+        continue;
+      }
+      NodeContext node =
+          new NodeContext(
+              context, views.value(i), index.jobs().get(i), order.closedOn(i), members.get(i));
+      NodeClass shared = classes.of(node, i);
+      entries.add(entry(node, shared, cached));
+      nodes.add(views.name(i), node);
+      representatives.add(views.name(i), shared == null ? node : shared.first());
+    }
+    this.scope =
+        new Scope(context, index, inScope, nodes.build(), representatives.build(), outside);
+  }
+
+  private static Entry entry(
+      NodeContext node, @Nullable NodeClass shared, Cursor<CachedNode> previous) {
+    if (shared != null) {
+      node.assume(shared.first().facts());
+      return new Entry(node, shared.rollout(), shared, null);
+    }
+    CachedNode cached = previous.at(node.name());
+    if (cached != null && cached.validFor(node)) {
+      node.assume(cached.facts());
+      return new Entry(node, cached.rollout(), null, cached);
+    }
+    return new Entry(node, RolloutNodes.of(node), null, null);
+  }
+
+  public Scope scope() {
+    return scope;
+  }
+
+  public OrderGate order() {
+    return order;
+  }
+
+  /// Runs the checks and the batch algorithm.
+  public Batches admit(List<AdmissionCheck> checks) {
+    return new Batches(scope, checks, i -> entries.get(i).rollout());
+  }
+
+  /// Plans every node and adds its wait reasons to `verdicts`.
+  public NodePlans plan(Batches batches, ConfigGates gates, Verdicts.Builder verdicts) {
+    ByName.Builder<NodePlan> plans = new ByName.Builder<>(scope.nodes());
+    ByName.Builder<CachedNode> reusable = new ByName.Builder<>(0);
+    List<PlannedNode> individual = new ArrayList<>();
+    Instant deadline = Instant.MAX;
+    for (int i = 0; i < entries.size(); i++) {
+      Entry entry = entries.get(i);
+      Slot slot = batches.slot(i, entry.node());
+      NodePlan plan = entry.shared() == null ? null : entry.shared().plan(slot, gates).orElse(null);
+      if (plan == null) {
+        plan = planIndividually(entry, slot, gates, reusable);
+        individual.add(new PlannedNode(entry.node(), slot.holds(), plan));
+      }
+      plans.add(scope.nodes().name(i), plan);
+      verdicts.addAll(scope.nodes().name(i), plan.verdicts());
+      deadline = plan.changesAt().isBefore(deadline) ? plan.changesAt() : deadline;
+    }
+    cache.keep(reusable.build());
+    return new NodePlans(plans.build(), individual, deadline);
+  }
+
+  private static NodePlan planIndividually(
+      Entry entry, Slot slot, ConfigGates gates, ByName.Builder<CachedNode> reusable) {
+    NodeContext node = entry.node();
+    CachedNode cached = entry.cached();
+    if (cached == null || !gates.idle() || !cached.slot().equals(slot)) {
+      cached = CachedNode.of(node, entry.rollout(), slot, NodePlan.of(node, slot, gates));
+    }
+    if (gates.idle() && CachedNode.reusable(node, cached.plan())) {
+      reusable.add(node.name(), cached);
+    }
+    return cached.plan();
+  }
+}

@@ -1,0 +1,54 @@
+package io.nodewright.engine.internal.cache;
+
+import io.nodewright.engine.internal.admission.RolloutNodes;
+import io.nodewright.engine.internal.admission.Slot;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.ConfigGates;
+import io.nodewright.engine.internal.plan.NodePlan;
+import io.nodewright.engine.rollout.RolloutNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Nodes with identical facts. One of them is examined and planned for all.
+final class NodeClass {
+  /// Keeps the search short if a check gives each node its own message.
+  private static final int MAX_VARIANTS = 16;
+
+  private final NodeContext first;
+  private final RolloutNode rollout;
+  private final List<Variant> variants = new ArrayList<>(2);
+
+  private record Variant(Slot slot, Optional<NodePlan> plan) {}
+
+  NodeClass(NodeContext first) {
+    this.first = first;
+    this.rollout = RolloutNodes.of(first);
+  }
+
+  NodeContext first() {
+    return first;
+  }
+
+  RolloutNode rollout() {
+    return rollout;
+  }
+
+  /// The plan for every member with this slot; empty if each needs its own.
+  Optional<NodePlan> plan(Slot slot, ConfigGates gates) {
+    for (Variant variant : variants) {
+      if (variant.slot().equals(slot)) {
+        return variant.plan();
+      }
+    }
+    // A running node also depends on other NodeWrights' Jobs and records.
+    if (slot.running() || variants.size() == MAX_VARIANTS) {
+      return Optional.empty();
+    }
+    Optional<NodePlan> plan =
+        Optional.of(NodePlan.of(first, slot, gates))
+            .filter(each -> CachedNode.reusable(first, each));
+    variants.add(new Variant(slot, plan));
+    return plan;
+  }
+}

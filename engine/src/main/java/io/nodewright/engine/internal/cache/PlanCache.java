@@ -1,0 +1,59 @@
+package io.nodewright.engine.internal.cache;
+
+import io.nodewright.engine.internal.facts.Predecessors;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RuntimeGate;
+import io.nodewright.engine.internal.index.NodeIndex;
+import io.nodewright.engine.ordering.OrderGate;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// What reconciles keep for later ones. Views are immutable, so they are compared by identity.
+public final class PlanCache {
+  private final SortedMap<String, CachedNodes> nodes = new TreeMap<>();
+  private final SortedMap<String, CachedProgress> progress = new TreeMap<>();
+  private @Nullable NodeIndex lastIndex;
+
+  private record CachedProgress(NodeWrightView of, Predecessors.Progress value) {
+    /// Any NodeWright can keep a new node out of scope, so nothing is reused while there is one.
+    boolean validFor(NodeWrightView view, NodeIndex index) {
+      return value.index().equals(index)
+          && !index.anyUntouched()
+          && of.spec().equals(view.spec())
+          && of.deleting() == view.deleting()
+          && of.status().configUpdates().equals(view.status().configUpdates());
+    }
+  }
+
+  /// Starts a reconcile.
+  public CachingPlanner planner(ReconcileContext context) {
+    FleetSnapshot seen = context.seen();
+    NodeIndex index = lastIndex == null ? NodeIndex.of(seen) : lastIndex.next(seen);
+    lastIndex = index;
+    CachedNodes cached = nodes.computeIfAbsent(context.name(), _ -> new CachedNodes());
+    cached.begin(CachedNodes.Basis.of(context), context.now());
+    OrderGate order =
+        Predecessors.gate(
+            seen, context.view(), other -> progress(other, index, context.runtimeGate()));
+    return new CachingPlanner(context, index, order, cached);
+  }
+
+  private Predecessors.Progress progress(NodeWrightView view, NodeIndex index, RuntimeGate gate) {
+    CachedProgress cached = progress.get(view.name());
+    if (cached == null || !cached.validFor(view, index)) {
+      cached = new CachedProgress(view, Predecessors.progress(view, index, gate));
+      progress.put(view.name(), cached);
+    }
+    return cached.value();
+  }
+
+  /// Forgets all other NodeWrights.
+  public void retain(Set<String> nodeWrights) {
+    nodes.keySet().retainAll(nodeWrights);
+    progress.keySet().retainAll(nodeWrights);
+  }
+}

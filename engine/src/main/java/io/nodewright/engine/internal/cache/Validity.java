@@ -1,0 +1,71 @@
+package io.nodewright.engine.internal.cache;
+
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.SortedMap;
+
+/// The snapshot and period for which a cached decision is valid.
+///
+/// @param deadline when time alone can change the decision; [Instant#MAX] for never
+public record Validity(FleetSnapshot seen, Instant from, Instant deadline) {
+  /// Whether the decision can be reused. It also expires after the resync interval, which limits
+  /// the cost of a missed deadline.
+  public boolean covers(FleetSnapshot current, Instant now) {
+    return !now.isBefore(from)
+        && now.isBefore(requeueAt(from))
+        // The pattern stops compiling when the snapshot gains a field.
+        && current
+            instanceof
+            FleetSnapshot(
+                var settings,
+                var nodes,
+                var nodeWrights,
+                var policies,
+                var jobs,
+                var configMaps,
+                var metadata,
+                var refusals,
+                var busyNodes,
+                var pods,
+                var told)
+        && same(seen.nodeWrights(), nodeWrights)
+        && same(seen.nodes(), nodes)
+        && same(seen.jobs(), jobs)
+        && same(seen.policies(), policies)
+        && same(seen.configMaps(), configMaps)
+        && same(seen.metadata(), metadata)
+        && seen.settings().equals(settings)
+        && seen.refusals().equals(refusals)
+        && seen.busyNodes().equals(busyNodes)
+        && seen.pods().equals(pods)
+        && seen.told().equals(told);
+  }
+
+  /// The deadline or the next resync, whichever is earlier.
+  public Instant requeueAt(Instant now) {
+    Instant resync = now.plus(seen.settings().idleInterval());
+    return deadline.isBefore(resync) ? deadline : resync;
+  }
+
+  /// Whether the same objects stand under the same names.
+  @SuppressWarnings("ReferenceEquality") // a view is known again by being the same object
+  private static <V> boolean same(SortedMap<String, V> before, SortedMap<String, V> now) {
+    if (before.size() != now.size()) {
+      return false;
+    }
+    Iterator<V> other = now.values().iterator();
+    for (V value : before.values()) {
+      if (value != other.next()) {
+        return false;
+      }
+    }
+    Iterator<String> name = now.keySet().iterator();
+    for (String known : before.keySet()) {
+      if (!known.equals(name.next())) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,67 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.status.Texts;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// What must happen before a deleted NodeWright can release its nodes.
+public final class Deletion {
+
+  private final ReconcileContext context;
+  private final SortedMap<String, NodeContext> cases;
+
+  public Deletion(Scope scope) {
+    this.context = scope.context();
+    this.cases = scope.representatives();
+  }
+
+  /// Why the deletion may not go on; empty when it may (LF2 to LF4).
+  public Optional<DeletionHold> hold() {
+    if (!context.view().deleting()) {
+      return Optional.empty();
+    }
+    SortedSet<String> unreadable = new TreeSet<>();
+    cases.forEach(
+        (name, node) -> {
+          if (node.unreadable().isPresent()) {
+            unreadable.add(name);
+          }
+        });
+    if (!unreadable.isEmpty()) { // 02-LF2
+      return Optional.of(
+          new DeletionHold(
+              "MalformedNodeState",
+              "the state of node(s) %s cannot be read; repair or remove annotation nodeState_%s there"
+                  .formatted(Texts.some(unreadable), context.name())));
+    }
+    if (uninstallWork() && context.view().paused()) { // 02-LF3
+      return Optional.of(
+          new DeletionHold(
+              "PausedWithPendingUninstall",
+              "packages have to be uninstalled, but the NodeWright is paused; remove the pause"
+                  + " annotation"));
+    }
+    if (uninstallWork() && context.view().disabled()) { // 02-LF4
+      return Optional.of(
+          new DeletionHold(
+              "DisabledWithPendingUninstall",
+              "packages have to be uninstalled, but the NodeWright is disabled; remove the"
+                  + " disable annotation"));
+    }
+    return Optional.empty();
+  }
+
+  /// Whether the NodeWright is being deleted and has nothing left to uninstall.
+  public boolean readyToRelease() {
+    return context.view().deleting() && hold().isEmpty() && !uninstallWork();
+  }
+
+  private boolean uninstallWork() {
+    return cases.values().stream().anyMatch(NodeContext::uninstallWork);
+  }
+
+  /// The reason and message of `DeletionBlocked`.
+  public record DeletionHold(String reason, String message) {}
+}

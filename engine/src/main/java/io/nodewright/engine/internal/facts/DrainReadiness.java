@@ -1,0 +1,241 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.drain.Barrier;
+import io.nodewright.engine.drain.BlockReason;
+import io.nodewright.engine.drain.CordonFacts;
+import io.nodewright.engine.drain.CordonStep;
+import io.nodewright.engine.drain.DrainBlocker;
+import io.nodewright.engine.drain.DrainSettings;
+import io.nodewright.engine.drain.DrainStep;
+import io.nodewright.engine.drain.PodClass;
+import io.nodewright.engine.drain.PodRef;
+import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.drain.QuietStep;
+import io.nodewright.engine.drain.TolerantPods;
+import io.nodewright.engine.interrupt.OwedInterrupt;
+import io.nodewright.engine.lifecycle.DependencyGraph;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.NextStage;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.snapshot.PodsSeen;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Whether a node has to be cordoned and drained, and how far that has got. Uses observed state
+/// only, so each step waits until the previous one is stored.
+public final class DrainReadiness {
+
+  private final NodeContext node;
+  private final ReconcileContext context;
+  private final List<PackageSpec> gated;
+  private @Nullable QuietStep step;
+
+  DrainReadiness(NodeContext node) {
+    this.node = node;
+    this.context = node.context();
+    this.gated =
+        context.mayInterrupt() && !node.complete() && node.unreadable().isEmpty()
+            ? context.packages().values().stream().filter(this::needsDrain).toList()
+            : List.of();
+  }
+
+  /// Whether any package needs a quiet node now.
+  public boolean needed() {
+    return !gated.isEmpty();
+  }
+
+  /// Packages that need it, by name.
+  public List<PackageSpec> gated() {
+    return gated;
+  }
+
+  /// Protected pods that hold the node, or would hold it once it is cordoned (04 §5.1).
+  public List<PodRef> heldBy() {
+    LabelSelector selector = context.view().spec().protectedPods();
+    if (!needed() || selector.empty()) {
+      return List.of();
+    }
+    List<PodView> pods =
+        new ArrayList<>(context.seen().pods().onNodes().getOrDefault(node.name(), List.of()));
+    guarded().ifPresent(seen -> pods.addAll(seen.onNodes().getOrDefault(node.name(), List.of())));
+    return Barrier.holding(selector, pods);
+  }
+
+  /// How far the node is.
+  public QuietStep step() {
+    QuietStep known = step;
+    if (known == null) {
+      known = next();
+      step = known;
+    }
+    return known;
+  }
+
+  private QuietStep next() {
+    CordonFacts holders = node.node().cordon(context.name());
+    CordonStep cordon = CordonStep.of(holders);
+    if (!cordon.holds()) {
+      return new QuietStep.Cordons(cordon);
+    }
+    List<PodRef> heldBy = heldBy();
+    if (!heldBy.isEmpty()) {
+      return new QuietStep.Held(heldBy);
+    }
+    List<PodView> pods = context.seen().pods().onNodes().get(node.name());
+    boolean guardKnown = context.view().spec().protectedPods().empty() || guarded().isPresent();
+    if (pods == null || !guardKnown) {
+      return new QuietStep.Unseen();
+    }
+    DrainStep drain = drain(pods);
+    return switch (drain) {
+      case DrainStep.Drained _ -> new QuietStep.Quiet(!holders.own());
+      case DrainStep.Call _,
+          DrainStep.Checks _,
+          DrainStep.Awaits _,
+          DrainStep.Held _,
+          DrainStep.Pauses _,
+          DrainStep.TimedOut _ ->
+          new QuietStep.Drains(drain);
+    };
+  }
+
+  private DrainStep drain(List<PodView> pods) {
+    DrainStep.Facts facts =
+        new DrainStep.Facts(
+            pods,
+            node.record().drainStartText(),
+            node.record().drainBlocked(),
+            context.seen().pods().refused().getOrDefault(node.name(), List.of()));
+    DrainSettings settings = context.view().spec().drain();
+    DrainStep drain = DrainStep.of(facts, context.name(), settings, context.now());
+    return drain instanceof DrainStep.Drained && gated.stream().anyMatch(this::owesReboot)
+        ? TolerantPods.step(facts, context.name(), settings, context.now())
+        : drain;
+  }
+
+  private boolean owesReboot(PackageSpec spec) {
+    PackageRecord entry = node.entries().get(spec.ref());
+    return entry != null
+        && OwedInterrupt.of(spec, entry, context.changedKeys(spec)) instanceof Interrupt.Of owed
+        && owed.type() == Interrupt.Type.REBOOT;
+  }
+
+  /// Whether stages that need it may start.
+  public boolean ready() {
+    return step() instanceof QuietStep.Quiet;
+  }
+
+  /// Whether the time for the drain is over (04 §8). While the NodeWright stands still none runs
+  /// out: the clock starts anew after that.
+  public boolean timedOut() {
+    return needed()
+        && !context.suspended()
+        && step() instanceof QuietStep.Drains(var drain)
+        && drain instanceof DrainStep.TimedOut;
+  }
+
+  /// The protected pods, when they were watched by the selector that the spec has now.
+  private Optional<PodsSeen.Guarded> guarded() {
+    return Optional.ofNullable(context.seen().pods().guarded().get(context.name()))
+        .filter(seen -> seen.selector().equals(context.view().spec().protectedPods()));
+  }
+
+  private boolean needsDrain(PackageSpec spec) {
+    Optional<PackageRecord> entry = Optional.ofNullable(node.entries().get(spec.ref()));
+    NextStage next =
+        NextStage.of(
+            spec,
+            node.entries(),
+            entry.flatMap(record -> FailedStages.mark(node, record)).isPresent(),
+            context.uninstalls(spec),
+            context.changedKeys(spec));
+    return switch (next) {
+      case NextStage.Nothing _, NextStage.TimedOut _, NextStage.Remove _ -> false;
+      case NextStage.Begin(PackageRecord record) -> needsDrain(spec, record);
+      case NextStage.Cancel(PackageRecord record) -> needsDrain(spec, record);
+      case NextStage.OwesInterrupt(PackageRecord record) -> needsDrain(spec, record);
+      case NextStage.Continue(PackageRecord record) ->
+          !hasEnded(record) && needsDrain(spec, record);
+    };
+  }
+
+  private boolean needsDrain(PackageSpec spec, PackageRecord record) {
+    return OwedInterrupt.needsQuietNode(spec, record, context.changedKeys(spec))
+        && runnable(spec, record)
+        && fits(record)
+        && context.configMapRefusal(spec.ref()).isEmpty(); // it could not begin
+  }
+
+  /// Nobody has to leave for a record that would outgrow the node, and so is not begun (02 §2.1).
+  private boolean fits(PackageRecord record) {
+    return node.entries().containsKey(record.ref())
+        || RecordSize.excess(node, node.entries(), record) <= 0;
+  }
+
+  /// The stage's Job has ended, and that is about to be recorded.
+  private boolean hasEnded(PackageRecord record) {
+    return node.ownJobs().stream()
+        .filter(JobFacts::awaitsProcessing)
+        .anyMatch(
+            job ->
+                job.key().stage() == record.stage()
+                    && (job.key().ref().equals(record.ref())
+                        || job.covers().contains(record.ref())));
+  }
+
+  private boolean runnable(PackageSpec spec, PackageRecord record) {
+    if (record.stage().inUninstallLane()) {
+      return DependencyGraph.dependentsToGoFirst(
+              spec, context.packages(), node.entries(), context.view().deleting())
+          .isEmpty();
+    }
+    if (context.view().deleting()) {
+      return PackageProgress.mustEnd(node.entries(), record, context.uninstalls(spec));
+    }
+    return !context.graph().cyclic().contains(spec.name())
+        && DependencyGraph.notDone(
+                spec, context.packages(), node.entries(), context.changedKeys(), false)
+            .isEmpty();
+  }
+
+  /// Terminating pods that the drain waits for, sorted.
+  public List<PodView> terminating() {
+    return context.seen().pods().onNodes().getOrDefault(node.name(), List.of()).stream()
+        .filter(pod -> PodClass.of(pod, context.view().spec().drain()) instanceof PodClass.Awaited)
+        .sorted(Comparator.comparing(PodView::ref))
+        .toList();
+  }
+
+  /// When to repeat each denied eviction as a dry run. A timed-out drain evicts nothing, and would
+  /// otherwise keep blaming a cause that has gone.
+  public SortedMap<PodRef, Instant> rechecks(DrainStep.TimedOut drain) {
+    SortedMap<PodRef, Instant> due = new TreeMap<>();
+    if (context.view().spec().drain().disableEviction()) {
+      return due;
+    }
+    for (DrainBlocker blocker : drain.by()) {
+      if (blocker.reason().fromEviction() && blocker.reason() != BlockReason.POD_RECREATED) {
+        drain.remaining().stream()
+            .filter(blocker::isOf)
+            .forEach(pod -> due.put(pod, context.now()));
+      }
+    }
+    context
+        .seen()
+        .pods()
+        .refused()
+        .getOrDefault(node.name(), List.of())
+        .forEach(last -> due.replace(last.pod(), last.retryAt()));
+    return due;
+  }
+}

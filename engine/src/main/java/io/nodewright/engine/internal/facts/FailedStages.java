@@ -1,0 +1,81 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.interrupt.InterruptResult;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.StageState;
+import java.util.Map;
+import java.util.Optional;
+
+/// Stages that failed permanently: the record says `erroring` and the failed Job still exists.
+/// Deleting the Job retries the stage.
+public final class FailedStages {
+
+  private FailedStages() {}
+
+  /// The Job that stands as the mark that the entry's stage failed for good; empty until that Job
+  /// is processed.
+  public static Optional<JobFacts> mark(NodeContext node, PackageRecord entry) {
+    for (JobFacts job : node.ownJobs()) {
+      if (job.processed() && failed(node, job, entry)) {
+        return Optional.of(job);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// Whether the stage of that record failed for good: its Job is `Failed`, and processed or about
+  /// to be in this very pass because the record says `erroring`.
+  public static boolean include(NodeContext node, PackageRecord entry) {
+    for (JobFacts job : node.ownJobs()) {
+      if (failed(node, job, entry)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Whether the node is timed out by them (LN8): some active package is, and is not about to leave
+  /// that by its uninstall (02 §4.8 #3), since another version ran meanwhile (02 §4.5), or since
+  /// its Job is not what the spec asks for now and its stage begins anew (03 §11.2).
+  ///
+  /// @param entries the node's record as stored, or as it will be
+  public static boolean timeOut(NodeContext node, Map<PackageRef, PackageRecord> entries) {
+    if (node.ownJobs().isEmpty()) {
+      return false; // a failed Job is what tells
+    }
+    ReconcileContext context = node.context();
+    for (PackageSpec spec : context.packages().values()) {
+      PackageRecord entry = entries.get(spec.ref());
+      if (entry != null
+          && stay(node, entry)
+          && !PackageProgress.ranSince(spec, entries)
+          && (!context.uninstalls(spec) || entry.inUninstallCycle())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Whether the Job that failed stays: otherwise the stage begins anew (03 §11.2).
+  private static boolean stay(NodeContext node, PackageRecord entry) {
+    for (JobFacts job : node.ownJobs()) {
+      if (failed(node, job, entry) && node.keeps(job)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean failed(NodeContext node, JobFacts job, PackageRecord entry) {
+    return entry.state() == StageState.ERRORING
+        && job.key().stage() == entry.stage()
+        && job.key().ref().equals(entry.ref())
+        && ((job.phase() instanceof JobPhase.Failed && !job.deleting())
+            || InterruptResult.neverBack(job, node.context().now()));
+  }
+}

@@ -1,0 +1,226 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.gate.TaintStep;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobFate;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.ordering.OrderGate;
+import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.Refusal;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/// One node during a reconcile. Derived facts are computed on first use.
+public final class NodeContext {
+
+  private final ReconcileContext context;
+  private final NodeView node;
+  private final List<JobFacts> jobs;
+  private final boolean member;
+  private final Optional<OrderGate.Closed> order;
+  private @Nullable NodeFacts facts;
+  private @Nullable DrainReadiness drain;
+
+  /// A node whose turn nobody holds back.
+  public NodeContext(ReconcileContext context, NodeView node) {
+    this(
+        context,
+        node,
+        context.seen().jobsOn(node.name()),
+        Optional.empty(),
+        context.view().status().nodePriority().containsKey(node.name()));
+  }
+
+  /// @param jobs our Jobs on the node, of every NodeWright
+  /// @param order why it is not the subject's turn there; empty when it is
+  /// @param member whether it is stored as a member (05 §1)
+  public NodeContext(
+      ReconcileContext context,
+      NodeView node,
+      List<JobFacts> jobs,
+      Optional<OrderGate.Closed> order,
+      boolean member) {
+    this.context = context;
+    this.node = node;
+    this.jobs = jobs;
+    this.member = member;
+    this.order = order;
+  }
+
+  /// Supplies facts that were already derived from identical inputs.
+  public void assume(NodeFacts derived) {
+    facts = derived;
+  }
+
+  public NodeFacts facts() {
+    if (facts == null) {
+      facts = NodeFacts.of(this);
+    }
+    return facts;
+  }
+
+  /// Whether what is made of the node depends on nothing but the view, the Jobs, the order and the
+  /// NodeWright itself.
+  public boolean ordinary() {
+    return !busy()
+        && !context.refusedOn(name())
+        && !context.metadataStale(name())
+        && !(context.settings().reapplyOnReboot() && Reboot.rebooted(context.view(), node()))
+        && context.runtimeGate().step(node()) instanceof TaintStep.Leave;
+  }
+
+  public ReconcileContext context() {
+    return context;
+  }
+
+  public NodeView node() {
+    return node;
+  }
+
+  public String name() {
+    return node.name();
+  }
+
+  public NodeRecord record() {
+    return facts().record();
+  }
+
+  /// Our Jobs there, of every NodeWright.
+  public List<JobFacts> jobs() {
+    return jobs;
+  }
+
+  public List<JobFacts> ownJobs() {
+    return facts().ownJobs();
+  }
+
+  /// Jobs on the node that are at work, of every NodeWright, and own ones that will be: what a
+  /// pause suspended goes on by itself.
+  public List<JobFacts> activeJobs() {
+    return jobs().stream()
+        .filter(
+            job ->
+                job.atWork() || (job.unfinished() && job.key().nodeWright().equals(context.name())))
+        .toList();
+  }
+
+  /// Readable entries; empty when there are none or they cannot be read.
+  public SortedMap<PackageRef, PackageRecord> entries() {
+    return facts().entries();
+  }
+
+  public Optional<String> unreadable() {
+    return switch (record().state()) {
+      case NodeState.Known _ -> Optional.empty();
+      case NodeState.Unreadable(String problem) -> Optional.of(problem);
+    };
+  }
+
+  public DrainReadiness drain() {
+    if (drain == null) {
+      drain = new DrainReadiness(this);
+    }
+    return drain;
+  }
+
+  /// What is done about the runtime-required taint.
+  public TaintStep taintStep() {
+    return facts().taintStep();
+  }
+
+  /// LD7, on the record as stored.
+  public boolean complete() {
+    return facts().complete();
+  }
+
+  /// Whether it is stored as a member (05 §1).
+  public boolean member() {
+    return member;
+  }
+
+  public boolean ignored() {
+    return node().ignored();
+  }
+
+  public List<Taint> untolerated() {
+    return facts().untolerated();
+  }
+
+  public Optional<OrderGate.Closed> order() {
+    return order;
+  }
+
+  public boolean busy() {
+    return context.seen().busyNodes().containsKey(name());
+  }
+
+  /// A foreign object under the name of a Job or ConfigMap that the node still needs (03 §11.1).
+  public Optional<Refusal> nameTaken() {
+    return facts().nameTaken();
+  }
+
+  /// What a reboot of the node asks for.
+  public Reboot reboot() {
+    return new Reboot(this);
+  }
+
+  /// Whether that Job may stay as it is (03 §11.2).
+  public boolean keeps(JobFacts job) {
+    return JobFate.of(job, context.view().uid(), entries(), context.packages(), context::template)
+        instanceof JobFate.Keep;
+  }
+
+  public boolean unfinishedJob() {
+    return facts().unfinishedJob();
+  }
+
+  /// Whether a package with uninstall enabled is recorded here: all that a deletion still has to do
+  /// on a node (LF5).
+  public boolean uninstallWork() {
+    for (PackageSpec spec : context.packages().values()) {
+      if (spec.uninstallEnabled() && entries().containsKey(spec.ref())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  Action.Subject asEventSubject() {
+    return new Action.Subject.OfNode(name(), node().uid());
+  }
+
+  /// An event on the node, related to the NodeWright.
+  public Action.RecordEvent event(boolean warning, String reason, String action, String note) {
+    return new Action.RecordEvent(
+        new Action.Event(
+            asEventSubject(),
+            context.asEventSubject(),
+            warning,
+            reason,
+            action,
+            note,
+            context.now()));
+  }
+
+  /// An event on the NodeWright, related to the node.
+  public Action.RecordEvent eventOnNodeWright(
+      boolean warning, String reason, String action, String note) {
+    return new Action.RecordEvent(
+        new Action.Event(
+            context.asEventSubject(),
+            asEventSubject(),
+            warning,
+            reason,
+            action,
+            note,
+            context.now()));
+  }
+}

@@ -1,0 +1,130 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.gate.TaintStep;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.Refusal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/// The facts derived from a node's record, taints and Jobs.
+///
+/// @param record of the subject, as stored
+/// @param entries of the record; none when it cannot be read
+/// @param ownJobs the subject's Jobs there
+/// @param unfinishedJob whether any of them is unfinished
+/// @param untolerated taints that keep the subject off the node
+/// @param nameTaken a foreign object under the name of a Job or ConfigMap that the node still needs
+///   (03 §11.1)
+/// @param complete LD7, on the record as stored
+/// @param taintStep what is done about the runtime-required taint
+public record NodeFacts(
+    NodeRecord record,
+    SortedMap<PackageRef, PackageRecord> entries,
+    List<JobFacts> ownJobs,
+    boolean unfinishedJob,
+    List<Taint> untolerated,
+    Optional<Refusal> nameTaken,
+    boolean complete,
+    TaintStep taintStep) {
+
+  /// Reads a node.
+  static NodeFacts of(NodeContext node) {
+    ReconcileContext context = node.context();
+    NodeView view = node.node();
+    NodeRecord record = view.record(context.name());
+    SortedMap<PackageRef, PackageRecord> entries =
+        record.state() instanceof NodeState.Known(var known) ? known : Collections.emptySortedMap();
+    List<JobFacts> ownJobs = own(node.jobs(), context.name());
+    boolean unfinished = anyUnfinished(ownJobs);
+    return new NodeFacts(
+        record,
+        entries,
+        ownJobs,
+        unfinished,
+        view.taints().isEmpty()
+            ? List.of()
+            : context
+                .tolerance()
+                .untolerated(
+                    view.taints(), node.member() && (unfinished || workBegun(context, entries))),
+        nameTaken(node, entries),
+        PackageProgress.nodeComplete(
+            record.state(), context.packages(), context.view().deleting(), context.changedKeys()),
+        context.runtimeGate().step(view));
+  }
+
+  private static List<JobFacts> own(List<JobFacts> jobs, String nodeWright) {
+    if (jobs.isEmpty()) {
+      return jobs;
+    }
+    List<JobFacts> own = new ArrayList<>(jobs.size());
+    for (JobFacts job : jobs) {
+      if (job.key().nodeWright().equals(nodeWright)) {
+        own.add(job);
+      }
+    }
+    return own.size() == jobs.size() ? jobs : Collections.unmodifiableList(own);
+  }
+
+  private static boolean anyUnfinished(List<JobFacts> jobs) {
+    for (JobFacts job : jobs) {
+      if (job.unfinished()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Whether a package is in progress or erroring, in this version or in the one before: what
+  /// exempts a member from lifecycle taints (05 §3.3).
+  private static boolean workBegun(
+      ReconcileContext context, SortedMap<PackageRef, PackageRecord> entries) {
+    for (PackageRecord entry : entries.values()) {
+      if (context.packages().containsKey(entry.ref().name())
+          && (entry.state() == StageState.IN_PROGRESS || entry.state() == StageState.ERRORING)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Optional<Refusal> nameTaken(
+      NodeContext node, SortedMap<PackageRef, PackageRecord> entries) {
+    ReconcileContext context = node.context();
+    if (!context.refusedOn(node.name())) {
+      return Optional.empty(); // nearly always
+    }
+    return context.seen().refusals().values().stream()
+        .filter(refusal -> refusal.kind() == Refusal.Kind.NAME_TAKEN)
+        .filter(refusal -> refusal.key().nodeWright().equals(context.name()))
+        .filter(refusal -> needs(node, refusal.key(), entries))
+        .findFirst();
+  }
+
+  /// A package's own ConfigMap belongs to no node: those need it on which the package is not done.
+  private static boolean needs(
+      NodeContext node, JobKey key, SortedMap<PackageRef, PackageRecord> entries) {
+    ReconcileContext context = node.context();
+    if (key.node().equals(node.name())) {
+      return context.wants(key.ref()) || entries.containsKey(key.ref());
+    }
+    PackageSpec spec = context.packages().get(key.ref().name());
+    return key.node().isEmpty()
+        && spec != null
+        && context.wants(key.ref())
+        && !PackageProgress.done(spec, entries, context.changedKeys(spec));
+  }
+}

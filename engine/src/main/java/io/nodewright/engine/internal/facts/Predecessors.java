@@ -1,0 +1,116 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.internal.index.NodeIndex;
+import io.nodewright.engine.internal.index.NodeSignature;
+import io.nodewright.engine.internal.index.NodeSignatures;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.names.Cursor;
+import io.nodewright.engine.ordering.OrderGate;
+import io.nodewright.engine.ordering.Place;
+import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
+/// Finds the NodeWrights that run before this one, and the nodes on which they are incomplete.
+public final class Predecessors {
+
+  private Predecessors() {}
+
+  /// The nodes that a NodeWright selects, and those on which it holds later ones back.
+  public record Progress(NodeIndex index, BitSet inScope, BitSet incomplete) {}
+
+  /// The gate that earlier NodeWrights make for the subject.
+  public static OrderGate gate(
+      FleetSnapshot seen, NodeWrightView self, Function<NodeWrightView, Progress> progress) {
+    Place place = self.place();
+    List<NodeWrightView> before = new ArrayList<>();
+    for (NodeWrightView other : seen.nodeWrights().values()) {
+      if (other.place().compareTo(place) < 0) {
+        before.add(other);
+      }
+    }
+    before.sort(Comparator.comparing(NodeWrightView::place));
+    List<OrderGate.Earlier> earlier = new ArrayList<>(before.size());
+    for (NodeWrightView other : before) {
+      earlier.add(earlier(other, self, progress.apply(other)));
+    }
+    return new OrderGate(earlier);
+  }
+
+  /// The same, and where the NodeWright holds others back. That depends on its record on the node
+  /// alone, so it is asked once for all nodes that look alike.
+  public static Progress progress(NodeWrightView other, NodeIndex index, RuntimeGate runtimeGate) {
+    BitSet inScope = Scope.select(other, index, runtimeGate);
+    NodeSignatures signatures = index.signatures(other.name());
+    BitSet asked = new BitSet(signatures.count());
+    BitSet holding = new BitSet(signatures.count());
+    BitSet incomplete = new BitSet(index.nodes().size());
+    for (int place = inScope.nextSetBit(0); place >= 0; place = inScope.nextSetBit(place + 1)) {
+      NodeSignature signature = signatures.at(place);
+      if (!asked.get(signature.number())) {
+        asked.set(signature.number());
+        holding.set(signature.number(), holdsBack(other, signature.record()));
+      }
+      if (holding.get(signature.number())) {
+        incomplete.set(place);
+      }
+    }
+    return new Progress(index, inScope, incomplete);
+  }
+
+  private static OrderGate.Earlier earlier(
+      NodeWrightView other, NodeWrightView self, Progress scope) {
+    int first = scope.incomplete().nextSetBit(0);
+    return new OrderGate.Earlier(
+        other.name(),
+        other.spec().priority() < self.spec().priority(),
+        other.spec().sequencing(),
+        other.paused(),
+        other.disabled(),
+        scope.inScope(),
+        scope.incomplete(),
+        first < 0 ? "" : scope.index().nodes().name(first),
+        other.spec().sequencing() == Sequencing.ALL ? notSeen(other, scope.index().nodes()) : "");
+  }
+
+  /// A list of nodes that came back short opens no barrier: whether a node is gone is for the
+  /// other's own passes to find out, which look for it and drop it from the status.
+  private static String notSeen(NodeWrightView other, ByName<NodeView> nodes) {
+    Cursor<NodeView> seen = nodes.cursor();
+    for (String name : other.status().nodeBootIds().keySet()) {
+      if (seen.at(name) == null) {
+        return name;
+      }
+    }
+    return "";
+  }
+
+  /// Not complete there; one that is being deleted holds back only while it has uninstall work
+  /// there, or a record that cannot be read may hide some (05 §12.2).
+  private static boolean holdsBack(NodeWrightView other, NodeRecord record) {
+    if (other.deleting() && !mayUninstall(other, record)) {
+      return false;
+    }
+    return !PackageProgress.nodeComplete(
+        record.state(), other.spec().packages(), other.deleting(), other.status().configUpdates());
+  }
+
+  public static boolean mayUninstall(NodeWrightView other, NodeRecord record) {
+    return other.spec().packages().values().stream()
+        .filter(PackageSpec::uninstallEnabled)
+        .anyMatch(
+            spec ->
+                record.state() instanceof NodeState.Unreadable
+                    || record.entry(spec.ref()).isPresent());
+  }
+}

@@ -1,0 +1,102 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.gate.GatingNodeWright;
+import io.nodewright.engine.gate.RuntimeTaint;
+import io.nodewright.engine.gate.TaintStep;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Decides about the runtime-required taint. It considers every NodeWright, so all reconciles
+/// agree.
+public final class RuntimeGate {
+
+  private static final TaintStep LEAVE = new TaintStep.Leave();
+
+  private final RuntimeTaint taint;
+  private final boolean reapplyOnReboot;
+  private final List<NodeWrightView> required;
+
+  RuntimeGate(FleetSnapshot seen) {
+    this.taint =
+        new RuntimeTaint(seen.settings().runtimeRequiredTaint(), seen.settings().legacyEnabled());
+    this.reapplyOnReboot = seen.settings().reapplyOnReboot();
+    this.required =
+        seen.nodeWrights().values().stream()
+            .filter(each -> each.spec().runtimeRequired())
+            .sorted(Comparator.comparing(NodeWrightView::place))
+            .toList();
+  }
+
+  /// The taint that is applied.
+  public Taint configured() {
+    return taint.configured();
+  }
+
+  /// Whether no NodeWright asks for the taint, so that it is left alone everywhere.
+  public boolean open() {
+    return required.isEmpty();
+  }
+
+  /// What is done about the node's taint now.
+  public TaintStep step(NodeView node) {
+    if (abandoned(node, _ -> true)) {
+      return new TaintStep.Remove(List.of(configured()), false);
+    }
+    if (open() || !node.linux()) {
+      return LEAVE;
+    }
+    List<Taint> recognised = taint.recognised(node.taints());
+    if (recognised.isEmpty() && !node.untouched() && !reapplyOnReboot) {
+      return LEAVE; // neither new nor gated: nobody has to be asked
+    }
+    List<GatingNodeWright> selecting = new ArrayList<>();
+    for (NodeWrightView each : required) {
+      if (each.spec().nodeSelector().matches(node.labels())) {
+        selecting.add(facts(each, node));
+      }
+    }
+    return TaintStep.of(recognised, node.untouched(), selecting);
+  }
+
+  /// Whether the node has a taint that the operator added and no NodeWright needs any more.
+  ///
+  /// @param remaining which NodeWrights to consider
+  public boolean abandoned(NodeView node, Predicate<NodeWrightView> remaining) {
+    return node.marks().ownTaint()
+        && node.taints().contains(configured())
+        && required.stream()
+            .filter(remaining)
+            .noneMatch(each -> each.spec().nodeSelector().matches(node.labels()));
+  }
+
+  /// Whether the node is new and has to get the taint first: until then it is in no NodeWright's
+  /// scope, so that nothing is written there and it holds nobody back (05 §13.2).
+  public boolean heldOut(NodeView node) {
+    return node.untouched() && step(node) instanceof TaintStep.Apply;
+  }
+
+  private GatingNodeWright facts(NodeWrightView each, NodeView node) {
+    return new GatingNodeWright(
+        each.name(),
+        each.spec().autoTaintNewNodes(),
+        each.spec().cordonAfter(),
+        each.paused(),
+        each.disabled(),
+        each.deleting(),
+        PackageProgress.nodeComplete(
+            node.record(each.name()).state(),
+            each.spec().packages(),
+            each.deleting(),
+            each.status().configUpdates()),
+        reapplyOnReboot
+            && Reboot.rebooted(each, node)
+            && !Reboot.uninstalling(each, node.record(each.name())));
+  }
+}

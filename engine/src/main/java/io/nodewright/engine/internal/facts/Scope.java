@@ -1,0 +1,61 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.internal.index.NodeIndex;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.Selection;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The nodes that the NodeWright manages.
+///
+/// @param inScope their positions in `index`
+/// @param representatives for each of `nodes`, a node with identical facts, so that a scan of a
+///   large cluster touches few objects
+/// @param outside all other nodes of the cluster
+public record Scope(
+    ReconcileContext context,
+    NodeIndex index,
+    BitSet inScope,
+    ByName<NodeContext> nodes,
+    ByName<NodeContext> representatives,
+    List<NodeView> outside) {
+  /// Which nodes a NodeWright selects, by place, not to be changed; new nodes that get their taint
+  /// first are nobody's (05 §3.1, §13.2).
+  public static BitSet select(NodeWrightView nodeWright, NodeIndex index, RuntimeGate runtimeGate) {
+    BitSet inScope = (BitSet) index.selected(nodeWright.spec().nodeSelector()).clone();
+    inScope.and(index.linux());
+    if (!index.anyUntouched()) {
+      return inScope;
+    }
+    for (int place = inScope.nextSetBit(0); place >= 0; place = inScope.nextSetBit(place + 1)) {
+      if (runtimeGate.heldOut(index.nodes().value(place))) {
+        inScope.clear(place);
+      }
+    }
+    return inScope;
+  }
+
+  /// Which of those in scope a selector matches.
+  public Selection selection() {
+    return selector -> index.selected(selector, inScope);
+  }
+
+  /// Selected nodes that do not run Linux.
+  public List<String> unsupported() {
+    return selectedOutside().filter(node -> !node.linux()).map(NodeView::name).toList();
+  }
+
+  /// Whether a selected node will enter the scope once it has its runtime-required taint.
+  public boolean anyAwaitsTaint() {
+    return selectedOutside().anyMatch(NodeView::linux);
+  }
+
+  private Stream<NodeView> selectedOutside() {
+    BitSet places = (BitSet) index.selected(context.view().spec().nodeSelector()).clone();
+    places.andNot(inScope);
+    return places.stream().mapToObj(index.nodes()::value);
+  }
+}

@@ -1,0 +1,137 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.drain.DrainBlocker;
+import io.nodewright.engine.drain.DrainStep;
+import io.nodewright.engine.drain.DrainTexts;
+import io.nodewright.engine.drain.PodRef;
+import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.drain.QuietStep;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Texts;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The wait reason of a node that is not yet cordoned and drained.
+final class DrainWait {
+
+  private final NodeContext node;
+  private final String packageName;
+
+  private DrainWait(NodeContext node, String packageName) {
+    this.node = node;
+    this.packageName = packageName;
+  }
+
+  /// Why the node is not quiet yet.
+  ///
+  /// @param packageName the package that waits for it; empty for the node as a whole
+  static Verdict of(NodeContext node, String packageName) {
+    return new DrainWait(node, packageName).why(node.drain().step());
+  }
+
+  private Verdict why(QuietStep step) {
+    return switch (step) {
+      case QuietStep.Cordons _ ->
+          verdict(
+              Reason.WAITS_FOR_CORDON,
+              "waiting until the node is cordoned",
+              new Since.Unknown(),
+              "");
+      case QuietStep.Unseen _ ->
+          verdict(
+              Reason.WAITS_FOR_PODS_TO_BE_SEEN,
+              "waiting for the node's pods to be listed",
+              new Since.Unknown(),
+              "");
+      case QuietStep.Held(var by) ->
+          verdict(
+              Reason.WAITS_FOR_PROTECTED_PODS,
+              "waiting for protected pods to finish: " + DrainTexts.pods(by),
+              new Since.Unknown(),
+              "wait for them, stop them, or change podNonInterruptLabels");
+      case QuietStep.Drains(DrainStep drain) -> why(drain);
+      case QuietStep.Quiet _ -> throw new IllegalStateException("the node is cordoned and drained");
+    };
+  }
+
+  private Verdict why(DrainStep drain) {
+    return switch (drain) {
+      case DrainStep.Call call when !call.by().isEmpty() -> denied(call.since(), call.by());
+      case DrainStep.Call call ->
+          draining(call.since(), Stream.of(call.evict(), call.delete(), call.awaited()));
+      case DrainStep.Checks checks -> denied(checks.since(), checks.by());
+      case DrainStep.Awaits awaits -> draining(awaits.since(), Stream.of(awaits.awaited()));
+      case DrainStep.Held(var since, var by) ->
+          verdict(
+              Reason.DRAIN_BLOCKED,
+              "the drain is blocked: " + DrainTexts.blockers(by),
+              new Since.At(since),
+              "remove these pods, or change drainConfig");
+      case DrainStep.Pauses pauses -> denied(pauses.since(), pauses.by());
+      case DrainStep.TimedOut(var since, var remaining, var by) ->
+          verdict(
+              Reason.DRAIN_TIMED_OUT,
+              "the drain timed out with %d pods left: %s%s"
+                  .formatted(
+                      remaining.size(),
+                      DrainTexts.pods(remaining),
+                      by.isEmpty() ? "" : "; " + DrainTexts.blockers(by)),
+              new Since.At(since),
+              "remove the remaining pods or raise drainConfig.timeout; the node then continues automatically");
+      case DrainStep.Drained _ -> throw new IllegalStateException("the node is drained");
+    };
+  }
+
+  private static String remedy(List<DrainBlocker> by) {
+    return switch (by.getFirst().reason()) {
+      case POD_DISRUPTION_BUDGET -> "relax the PodDisruptionBudget, or add a replica";
+      case EVICTION_FAILED -> "fix the cause of the error, or delete the pod";
+      case POD_RECREATED ->
+          "remove nodeName from the workload, scale it down, or let it tolerate node.kubernetes.io/unschedulable";
+      case UNMANAGED_POD, EMPTY_DIR_DATA -> "remove these pods, or change drainConfig";
+    };
+  }
+
+  private Verdict denied(Instant since, List<DrainBlocker> by) {
+    return verdict(
+        Reason.DRAIN_BLOCKED,
+        "eviction was denied: " + DrainTexts.blockers(by),
+        new Since.At(since),
+        remedy(by));
+  }
+
+  private Verdict stuck(PodView pod) {
+    List<String> finalizers = pod.termination().finalizers();
+    return verdict(
+        Reason.POD_STUCK_TERMINATING,
+        "pod %s is still terminating after its grace period%s"
+            .formatted(
+                pod.ref().shown(),
+                finalizers.isEmpty() ? "" : "; finalizers: " + Texts.some(finalizers)),
+        new Since.At(pod.termination().due()),
+        finalizers.isEmpty()
+            ? "check the node's kubelet and container runtime"
+            : "check the controller that owns the finalizer, or remove it");
+  }
+
+  private Verdict draining(Instant since, Stream<List<PodRef>> pods) {
+    for (PodView pod : node.drain().terminating()) {
+      if (!pod.termination().stuckAt().isAfter(node.context().now())) {
+        return stuck(pod);
+      }
+    }
+    return verdict(
+        Reason.DRAINING,
+        "draining " + DrainTexts.pods(pods.flatMap(List::stream).toList()),
+        new Since.At(since),
+        "");
+  }
+
+  private Verdict verdict(Reason reason, String message, Since since, String release) {
+    return new Verdict(node.name(), packageName, reason, message, since, release);
+  }
+}

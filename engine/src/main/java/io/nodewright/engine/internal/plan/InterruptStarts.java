@@ -1,0 +1,267 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.InterruptJob;
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.interrupt.InterruptGroup;
+import io.nodewright.engine.interrupt.InterruptMembers;
+import io.nodewright.engine.interrupt.InterruptResult;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.Refusal;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Starts a node's merged interrupt once its packages are ready, the node is drained and no other
+/// Job runs there.
+final class InterruptStarts {
+
+  private final NodeContext node;
+  private final NodeWork work;
+  private final ConfigGates gates;
+  private final PackageWaits verdicts;
+  private final Optional<Verdict> hold;
+  private final int nodeOrder;
+  private final SortedSet<PackageRef> reported = new TreeSet<>();
+  private boolean nodeClaimed;
+
+  /// @param hold why nothing may start on this node at all; empty when things may
+  /// @param nodeOrder the node's value of `SKYHOOK_NODE_ORDER`
+  InterruptStarts(
+      NodeContext node,
+      NodeWork work,
+      ConfigGates gates,
+      PackageWaits verdicts,
+      Optional<Verdict> hold,
+      int nodeOrder) {
+    this.node = node;
+    this.work = work;
+    this.gates = gates;
+    this.verdicts = verdicts;
+    this.hold = hold;
+    this.nodeOrder = nodeOrder;
+  }
+
+  /// Starts what may start; the uninstall lane first, one interrupt at a time.
+  void run() {
+    if (!node.context().mayInterrupt()) {
+      return;
+    }
+    lane(Stage.UNINSTALL_INTERRUPT);
+    lane(Stage.INTERRUPT);
+  }
+
+  private void lane(Stage lane) {
+    InterruptMembers members =
+        new InterruptMembers(
+            node.context().packages(),
+            work.entries(),
+            node.context().changedKeys(),
+            node.context().view().deleting(),
+            entry -> FailedStages.include(node, entry),
+            node.ownJobs());
+    switch (InterruptGroup.of(members.of(lane))) {
+      case InterruptGroup.Nobody _ -> {}
+      case InterruptGroup.Waits(var ready, var stragglers) ->
+          report(
+              ready,
+              Reason.WAITS_FOR_INTERRUPT,
+              "ready for its interrupt, waiting for " + PackageWaits.shown(stragglers));
+      case InterruptGroup.Ready group -> consider(lane, group);
+    }
+  }
+
+  /// Whether the node is kept for an interrupt that is ready or starts in this pass: no other stage
+  /// begins (LM9).
+  boolean nodeClaimed() {
+    return nodeClaimed;
+  }
+
+  /// Whether what the package waits for is said already.
+  boolean reported(PackageRef ref) {
+    return reported.contains(ref);
+  }
+
+  private void consider(Stage lane, InterruptGroup.Ready group) {
+    if (hold.isPresent()) {
+      report(group.covers(), hold.get());
+      return;
+    }
+    if (group.covers().stream().anyMatch(work::wasJudged)) {
+      nodeClaimed = true;
+      report(group.covers(), Reason.WAITS_FOR_WRITE, "recording the last stage's result");
+      return;
+    }
+    if (group.covers().stream().map(this::specOf).anyMatch(gates::opening)) {
+      report(group.covers(), Reason.CONFIG_CHANGE_OPENING, "applying a configMap change");
+      return;
+    }
+    if (!node.drain().ready()) {
+      group.covers().forEach(this::reportNotDrained);
+      return;
+    }
+    InterruptJob job = job(lane, group);
+    if (waitsForEarlier(job) || refused(job)) {
+      return; // may take long: others go on
+    }
+    boolean another = nodeClaimed;
+    nodeClaimed = true;
+    if (!waitsForJobs(job) && !another) {
+      start(job);
+    }
+  }
+
+  private void reportNotDrained(PackageRef ref) {
+    reported.add(ref);
+    verdicts.notDrained(specOf(ref));
+  }
+
+  /// No unfinished Job of any NodeWright, but others' suspended ones, which have no Pods (LX5).
+  private boolean waitsForJobs(InterruptJob job) {
+    Optional<JobFacts> atWork = node.activeJobs().stream().findFirst();
+    if (atWork.isPresent()) {
+      return report(
+          job.covers(),
+          new BlockingJob(atWork.get())
+              .waitReason(
+                  "",
+                  Reason.WAITS_FOR_INTERRUPT,
+                  "ready for its interrupt, waiting until %s has ended"));
+    }
+    return false;
+  }
+
+  /// The Job of an earlier interrupt goes first, so that it can never be taken for this one.
+  private boolean waitsForEarlier(InterruptJob job) {
+    Optional<EarlierInterrupt> found = EarlierInterrupt.before(job, node, work.entries());
+    if (found.isEmpty()) {
+      return false;
+    }
+    EarlierInterrupt earlier = found.get();
+    if (earlier.mayGo()) {
+      work.then(new Action.DeleteJob(earlier.job(), "it is being replaced by a new interrupt Job"));
+    }
+    return report(job.covers(), earlier.waitReason());
+  }
+
+  private boolean refused(InterruptJob job) {
+    Refusal refusal = node.context().seen().refusals().get(job.key());
+    return refusal != null
+        && refusal.retryAt().isAfter(node.context().now())
+        && report(job.covers(), verdicts.rejected(refusal));
+  }
+
+  private void start(InterruptJob job) {
+    if (rebootedFor(job)) {
+      rebootIsDone(job);
+      return;
+    }
+    InterruptChecks.run(node, work, job.interrupt().type());
+    Stage lane = job.key().stage();
+    for (PackageRef ref : job.covers()) {
+      boolean host = ref.equals(job.key().ref());
+      boolean skips = lane == Stage.INTERRUPT && !host;
+      move(ref, lane, skips ? StageState.SKIPPED : StageState.IN_PROGRESS); // LM6, LM13, LW3
+    }
+    work.then(new Action.CreateInterruptJob(job));
+    report(
+        job.covers(),
+        verdicts.starting(
+            job.key(),
+            "interrupt %s for %s".formatted(job.interrupt().shown(), names(job.covers()))));
+  }
+
+  private InterruptJob job(Stage lane, InterruptGroup.Ready group) {
+    ReconcileContext context = node.context();
+    PackageSpec host = specOf(group.host());
+    boolean reboots = group.interrupt().type() == Interrupt.Type.REBOOT;
+    return new InterruptJob(
+        new JobKey(context.name(), group.host(), lane, node.name()),
+        group.interrupt(),
+        group.covers(),
+        context.view().uid(),
+        context.view().generation(),
+        host,
+        nodeOrder,
+        reboots ? -1 : context.settings().backoffLimit(),
+        host.stageTimeout().or(context.settings().stageTimeout()),
+        context.view().spec().additionalTolerations());
+  }
+
+  /// Whether the reboot that would start now is one that the node has had, and that its host has
+  /// forgotten (05 §14).
+  private boolean rebootedFor(InterruptJob job) {
+    return job.interrupt().type() == Interrupt.Type.REBOOT
+        && job.resourceId().equals(node.record().rebootedText());
+  }
+
+  /// Recorded complete without a Job, so that a host whose root is fresh after each boot does not
+  /// reboot for ever (RE7).
+  private void rebootIsDone(InterruptJob job) {
+    for (PackageRef ref : job.covers()) {
+      move(ref, job.key().stage(), StageState.IN_PROGRESS);
+      work.put(InterruptResult.completed(recordOf(ref), 0));
+      work.judged(ref);
+    }
+    String note =
+        "[%s] node already rebooted for %s".formatted(node.context().name(), job.resourceId());
+    work.then(node.event(false, "Interrupt", "RebootSkipped", note));
+    work.then(node.eventOnNodeWright(false, "Interrupt", "RebootSkipped", note));
+    report(job.covers(), Reason.WAITS_FOR_WRITE, "recording a completed reboot");
+  }
+
+  private PackageRecord recordOf(PackageRef ref) {
+    PackageRecord entry = work.entries().get(ref);
+    if (entry == null) {
+      throw new IllegalStateException("no record of " + ref + " on " + node.name());
+    }
+    return entry;
+  }
+
+  private void move(PackageRef ref, Stage lane, StageState state) {
+    PackageRecord entry = recordOf(ref);
+    PackageRecord moved =
+        entry.stage() == lane
+            ? entry.at(lane, state) ? entry : entry.with(state, 0)
+            : entry.movedTo(lane, specOf(ref)).with(state, 0);
+    if (!moved.equals(node.entries().get(ref))) {
+      work.put(moved);
+    }
+  }
+
+  private PackageSpec specOf(PackageRef ref) {
+    PackageSpec spec = node.context().packages().get(ref.name());
+    if (spec == null) {
+      throw new IllegalStateException("no package " + ref.name());
+    }
+    return spec;
+  }
+
+  private static String names(Collection<PackageRef> refs) {
+    return refs.stream().map(PackageRef::name).collect(Collectors.joining(", "));
+  }
+
+  private void report(Collection<PackageRef> refs, Reason reason, String message) {
+    report(refs, new Verdict(node.name(), "", reason, message, new Since.Unknown(), ""));
+  }
+
+  private boolean report(Collection<PackageRef> refs, Verdict wait) {
+    reported.addAll(refs);
+    refs.forEach(ref -> verdicts.report(specOf(ref), wait));
+    return true;
+  }
+}

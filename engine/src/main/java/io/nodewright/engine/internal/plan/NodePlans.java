@@ -1,0 +1,14 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.names.ByName;
+import java.time.Instant;
+import java.util.List;
+
+/// The plans of all nodes in scope.
+///
+/// @param individual the nodes that do not share a plan, by name
+/// @param changesAt the earliest deadline of any plan or admission check
+public record NodePlans(ByName<NodePlan> all, List<PlannedNode> individual, Instant changesAt) {
+  /// No node was planned.
+  public static final NodePlans NONE = new NodePlans(ByName.empty(), List.of(), Instant.MAX);
+}

@@ -1,0 +1,111 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Holds;
+import io.nodewright.engine.internal.admission.Slot;
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.NodeView.NodeConditions;
+import io.nodewright.engine.status.NodeStatusRule;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.Map;
+
+/// Derives a node's status, and the conditions and events that go with it.
+final class NodeStatuses {
+  private NodeStatuses() {}
+
+  static Status of(
+      NodeContext node, Slot slot, Map<PackageRef, PackageRecord> entries, boolean complete) {
+    ReconcileContext context = node.context();
+    boolean anyEntry = anyEntry(context, entries);
+    Holds holds = slot.holds();
+    boolean draining = node.drain().needed() && (holds.open() || node.record().cordons());
+    return new NodeStatusRule(
+            holds.has(Reason.STATE_UNREADABLE),
+            holds.has(Reason.PAUSED),
+            complete,
+            holds.has(Reason.DISABLED),
+            holds.has(Reason.IGNORED),
+            holds.has(Effect.BLOCK),
+            holds.has(Reason.WAITS_FOR_ORDER),
+            FailedStages.timeOut(node, entries) || node.drain().timedOut(),
+            holds.has(Reason.POLICY_MISSING),
+            node.member() && (node.unfinishedJob() || (slot.running() && (anyEntry || draining))))
+        .status();
+  }
+
+  /// The two conditions on the node; written only when their status changes (02 §2.3).
+  static void conditions(
+      NodeContext node,
+      NodeWork work,
+      boolean complete,
+      Map<PackageRef, PackageRecord> entries,
+      Slot slot) {
+    NodeConditions stored = node.node().conditionsOf(node.context().name());
+    boolean notReady = !complete;
+    boolean erroring = anyErroring(node.context(), entries);
+    if (stored.present() && stored.notReady() == notReady && stored.erroring() == erroring) {
+      return;
+    }
+    if (!stored.present() && slot.admittedNow()) {
+      return; // with its first stage, in the next pass
+    }
+    var now = node.context().now();
+    work.last(
+        new Action.SetNodeConditions(
+            node.node(),
+            node.context().name(),
+            new NodeConditions(
+                true,
+                notReady,
+                stored.present() && stored.notReady() == notReady ? stored.notReadySince() : now,
+                erroring,
+                stored.present() && stored.erroring() == erroring ? stored.erroringSince() : now)));
+  }
+
+  static void events(NodeContext node, NodeWork work, Status status) {
+    if (status == Status.COMPLETE && newlyComplete(node)) {
+      work.last(
+          node.event(
+              false, "State", "Complete", "NodeWright [" + node.context().name() + "] complete."));
+    }
+    if (node.unreadable().isPresent()
+        && !node.record().statusText().equals(Status.UNKNOWN.word())) {
+      work.last(node.event(true, "State", "NodeStateMalformed", node.unreadable().get()));
+    }
+  }
+
+  private static boolean newlyComplete(NodeContext node) {
+    String before = node.record().statusText();
+    return !before.equals(Status.COMPLETE.word()) && !before.equals(Status.PAUSED.word());
+  }
+
+  private static boolean anyEntry(
+      ReconcileContext context, Map<PackageRef, PackageRecord> entries) {
+    for (PackageSpec spec : context.packages().values()) {
+      if (entries.containsKey(spec.ref())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean anyErroring(
+      ReconcileContext context, Map<PackageRef, PackageRecord> entries) {
+    for (PackageSpec spec : context.packages().values()) {
+      PackageRecord entry = entries.get(spec.ref());
+      if (entry != null
+          && (entry.state() == StageState.ERRORING || entry.state() == StageState.UNKNOWN)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

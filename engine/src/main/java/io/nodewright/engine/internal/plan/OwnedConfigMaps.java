@@ -1,0 +1,117 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.engine.snapshot.MetadataView;
+import io.nodewright.engine.status.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Creates the ConfigMaps of the NodeWright and deletes unused ones.
+public final class OwnedConfigMaps {
+
+  private final ReconcileContext context;
+  private final Scope scope;
+
+  public OwnedConfigMaps(ReconcileContext context, Scope scope) {
+    this.context = context;
+    this.scope = scope;
+  }
+
+  /// Creates what is missing, adopts what is nobody's, and deletes what nothing uses.
+  public List<Action> actions() {
+    List<Action> actions = new ArrayList<>();
+    for (PackageSpec spec : context.packages().values()) {
+      ConfigMapView there = context.configMaps().get(spec.ref());
+      if (refused(spec.ref())) {
+        continue;
+      }
+      if (there == null) {
+        configNotKnown(spec).ifPresent(actions::add);
+        actions.add(new Action.CreateConfigMap(context.view(), spec));
+      } else if (there.ownerUid().isEmpty() && !there.deleting()) {
+        // The create meets it, and makes us its owner (03 §11.1).
+        actions.add(new Action.CreateConfigMap(context.view(), spec));
+      }
+    }
+    for (ConfigMapView map : context.configMaps().values()) {
+      boolean strangers = !map.ownerUid().equals(context.view().uid());
+      if (!map.deleting()
+          && !strangers
+          && !context.wants(map.ref())
+          && !usedByUnfinishedJob(map.ref())) {
+        actions.add(new Action.DeleteConfigMap(map));
+      }
+    }
+    for (MetadataView metadata : context.seen().metadata().values()) {
+      if (metadata.nodeWright().equals(context.name())
+          && !scope.representatives().containsKey(metadata.node())
+          && !unfinishedOn(metadata.node())) {
+        actions.add(new Action.DeleteNodeMetadata(metadata));
+      }
+    }
+    return actions;
+  }
+
+  /// The same word on packages whose ConfigMap was made while no node was seen: a list of nodes
+  /// that came back empty hides who has them from an earlier life.
+  public List<Action> firstNodeEvents() {
+    return context.packages().values().stream()
+        .filter(spec -> context.configMaps().containsKey(spec.ref()))
+        .flatMap(spec -> configNotKnown(spec).stream())
+        .toList();
+  }
+
+  /// A package that ran on nodes in an earlier life: what it ran with there went with its
+  /// ConfigMap, so that nothing tells whether it is what the spec wants now. It counts as done all
+  /// the same (02 §4.7, L38), but not without a word; told before the ConfigMap is there, so that a
+  /// stop between the two tells it twice.
+  private Optional<Action> configNotKnown(PackageSpec spec) {
+    List<String> nodes =
+        scope.nodes().values().stream()
+            .filter(node -> MissedConfig.begun(context, spec, node.entries(), node.ownJobs()))
+            .map(NodeContext::name)
+            .toList();
+    return nodes.isEmpty() || context.view().deleting()
+        ? Optional.empty()
+        : Optional.of(
+            context.event(
+                true,
+                "Config",
+                "ConfigNotKnown",
+                "Package [%s]: node(s) %s were configured from a ConfigMap that no longer exists; run `package rerun %s --stage config` if their config may differ"
+                    .formatted(spec.ref().shown(), Texts.some(nodes), spec.name())));
+  }
+
+  /// ConfigMaps that belong to an earlier NodeWright of this name, or to somebody else, are
+  /// reported by the create that meets them; a refusal is not repeated before its time.
+  private boolean refused(PackageRef ref) {
+    return context
+        .configMapRefusal(ref)
+        .filter(each -> each.retryAt().isAfter(context.now()))
+        .isPresent();
+  }
+
+  private boolean usedByUnfinishedJob(PackageRef ref) {
+    return context.seen().jobs().values().stream()
+        .flatMap(List::stream)
+        .anyMatch(
+            job ->
+                job.key().nodeWright().equals(context.name())
+                    && job.unfinished()
+                    && job.key().ref().equals(ref));
+  }
+
+  private boolean unfinishedOn(String node) {
+    return context.seen().jobsOn(node).stream()
+        .filter(job -> job.key().nodeWright().equals(context.name()))
+        .anyMatch(JobFacts::unfinished);
+  }
+}

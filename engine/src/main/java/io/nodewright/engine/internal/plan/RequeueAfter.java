@@ -1,0 +1,110 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.drain.DrainStep;
+import io.nodewright.engine.drain.QuietStep;
+import io.nodewright.engine.internal.admission.Slot;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.interrupt.InterruptResult;
+import io.nodewright.engine.lifecycle.Evidence;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.Refusal;
+import java.time.Duration;
+import java.time.Instant;
+
+/// Finds the next time at which a decision can change without a watch event.
+public final class RequeueAfter {
+
+  private static final Duration SOON = Duration.ofSeconds(2);
+  private static final Duration CONFIG_HELD = Duration.ofSeconds(30);
+
+  private RequeueAfter() {}
+
+  /// The deadline of a whole decision.
+  public static Instant at(Scope scope, NodePlans plans, boolean configHeld) {
+    ReconcileContext context = scope.context();
+    Instant now = context.now();
+    Earliest next = new Earliest(now, plans.changesAt());
+    for (PlannedNode each : plans.individual()) {
+      if (each.plan().actions().isPresent()) {
+        next.orAt(now.plus(SOON));
+      }
+    }
+    for (NodeView node : scope.outside()) {
+      if (!context.seen().jobsOn(node.name()).isEmpty()) {
+        jobs(new NodeContext(context, node), next); // a deselected node finishes its Jobs
+      }
+    }
+    if (configHeld) {
+      next.orAt(now.plus(CONFIG_HELD));
+    }
+    for (Refusal refusal : context.seen().refusals().values()) {
+      if (refusal.key().nodeWright().equals(context.name())) {
+        next.orAt(refusal.retryAt());
+      }
+    }
+
+    return next.at;
+  }
+
+  /// When what is seen on a node may mean something else by time alone; [Instant#MAX] when never.
+  static Instant changesAt(NodeContext node, Slot slot) {
+    Earliest next = new Earliest(node.context().now(), Instant.MAX);
+    next.orAt(slot.holds().until());
+    jobs(node, next);
+    drain(node, next);
+    return next.at;
+  }
+
+  /// When what the Jobs of a node tell may change by time alone.
+  private static void jobs(NodeContext node, Earliest next) {
+    for (JobFacts job : node.ownJobs()) {
+      if (job.unfinished()) {
+        Evidence.settlesAt(job, next.now).ifPresent(next::orAt);
+        StuckPods.missedAt(job).ifPresent(next::orAt);
+      }
+      if (job.key().stage().isInterrupt()
+          && job.phase() instanceof JobPhase.Failing(Instant since)) {
+        next.orAt(since.plus(InterruptResult.NEVER_BACK));
+      }
+    }
+  }
+
+  /// When a drain may go on, or is over, by time alone.
+  private static void drain(NodeContext node, Earliest next) {
+    if (!node.drain().needed() || !(node.drain().step() instanceof QuietStep.Drains(var drain))) {
+      return;
+    }
+    Duration timeout = node.context().view().spec().drain().timeout();
+    if (timeout.isPositive()) {
+      drain.began().ifPresent(began -> next.orAt(began.plus(timeout)));
+    }
+    node.drain().terminating().forEach(pod -> next.orAt(pod.termination().stuckAt()));
+    if (drain instanceof DrainStep.TimedOut timedOut) {
+      node.drain().rechecks(timedOut).values().forEach(next::orAt);
+    }
+    if (drain instanceof DrainStep.Pauses pauses) {
+      next.orAt(pauses.until());
+    }
+  }
+
+  /// The earliest of the times to come.
+  private static final class Earliest {
+    private final Instant now;
+    private Instant at;
+
+    private Earliest(Instant now, Instant latest) {
+      this.now = now;
+      this.at = latest;
+    }
+
+    private void orAt(Instant time) {
+      if (time.isAfter(now) && time.isBefore(at)) {
+        at = time;
+      }
+    }
+  }
+}

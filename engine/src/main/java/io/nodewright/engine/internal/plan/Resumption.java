@@ -1,0 +1,41 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import java.util.Optional;
+
+/// What a suspended Job waits for. Its step restarts, and the cordon may have been lifted during
+/// the pause, so it needs the same conditions as a new Job.
+final class Resumption {
+
+  private final NodeContext node;
+
+  Resumption(NodeContext node) {
+    this.node = node;
+  }
+
+  /// Whether it may go on now.
+  boolean may(JobFacts job) {
+    return inTheWay(job).isEmpty() && !waitsForDrain(job);
+  }
+
+  /// A Job at work beside which it may not run: an interrupt is alone on its node.
+  Optional<JobFacts> inTheWay(JobFacts job) {
+    boolean interrupts = job.key().stage().isInterrupt();
+    return node.jobs().stream()
+        .filter(JobFacts::atWork)
+        .filter(other -> interrupts || other.key().stage().isInterrupt())
+        .findFirst();
+  }
+
+  /// Whether its node is to become quiet first.
+  boolean waitsForDrain(JobFacts job) {
+    for (PackageSpec spec : node.drain().gated()) {
+      if (spec.ref().equals(job.key().ref()) || job.covers().contains(spec.ref())) {
+        return !node.drain().ready();
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,22 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.NodeContext;
+
+/// Protects a node from autoscalers while any NodeWright holds it cordoned: a drained node looks
+/// unused, and would be the first to be removed.
+final class ScaleDownWork {
+  private ScaleDownWork() {}
+
+  /// Call after the cordon edits, so that both go into one patch.
+  static void run(NodeContext node, NodeWork work) {
+    boolean guarded = node.node().marks().scaleDown().ours();
+    if (work.holdsCordon()) {
+      if (!guarded && !node.ignored()) {
+        work.edit(new NodeEdit.PreventScaleDown());
+      }
+    } else if (guarded && node.node().cordon(node.context().name()).others().isEmpty()) {
+      work.edit(new NodeEdit.AllowScaleDown());
+    }
+  }
+}

@@ -1,0 +1,263 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.interrupt.OwedInterrupt;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.NextStage;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Starts the stages that may run on a node, and records a wait reason for every other package.
+final class StageStarts {
+
+  private final NodeContext node;
+  private final NodeWork work;
+  private final PackageWaits verdicts;
+  private final InterruptStarts interrupts;
+  private final StageHolds holds;
+  private final int nodeOrder;
+  private final List<StageJob> started = new ArrayList<>();
+
+  private StageStarts(
+      NodeContext node, NodeWork work, ConfigGates gates, Optional<Verdict> hold, int nodeOrder) {
+    this.node = node;
+    this.work = work;
+    this.verdicts = new PackageWaits(node, work, gates);
+    this.interrupts = new InterruptStarts(node, work, gates, verdicts, hold, nodeOrder);
+    this.holds = new StageHolds(node, work, gates, verdicts, hold, interrupts);
+    this.nodeOrder = nodeOrder;
+  }
+
+  /// Starts what may start.
+  ///
+  /// @param gates of the packages' config
+  /// @param hold why no stage may start on this node at all; empty when stages may
+  /// @param nodeOrder the node's value of `SKYHOOK_NODE_ORDER`
+  /// @return the Jobs that are created
+  static List<StageJob> run(
+      NodeContext node, NodeWork work, ConfigGates gates, Optional<Verdict> hold, int nodeOrder) {
+    StageStarts starts = new StageStarts(node, work, gates, hold, nodeOrder);
+    starts.interrupts.run();
+    for (PackageSpec spec : starts.inTurn()) {
+      if (!starts.interrupts.reported(spec.ref())) {
+        starts.consider(spec);
+      }
+    }
+    if (!starts.started.isEmpty()) {
+      ReconcileContext context = node.context();
+      work.metadata();
+      for (StageJob job : starts.started) {
+        work.then(new Action.CreateStageJob(job));
+        work.then(
+            node.event(
+                false,
+                "Apply",
+                job.key().stage().word(),
+                "Applying package [%s] from [nodewright:%s] stage [%s]"
+                    .formatted(job.key().ref().shown(), context.name(), job.key().stage().word())));
+      }
+    }
+    return starts.started;
+  }
+
+  /// Name order; with `serial` uninstalls first, then packages that have begun, then the rest (02
+  /// §5.2).
+  private List<PackageSpec> inTurn() {
+    List<PackageSpec> packages = new ArrayList<>(node.context().packages().values());
+    if (node.context().view().spec().serial()) {
+      packages.sort(Comparator.comparingInt(this::serialRank));
+    }
+    return packages;
+  }
+
+  private int serialRank(PackageSpec spec) {
+    PackageRecord entry = work.entries().get(spec.ref());
+    if (node.context().uninstalls(spec) && entry != null) {
+      return 0;
+    }
+    return entry != null ? 1 : 2;
+  }
+
+  private void consider(PackageSpec spec) {
+    Optional<PackageRecord> entry = Optional.ofNullable(work.entries().get(spec.ref()));
+    Optional<JobFacts> failed = entry.flatMap(record -> FailedStages.mark(node, record));
+    NextStage next =
+        NextStage.of(
+            spec,
+            work.entries(),
+            failed.isPresent(),
+            node.context().uninstalls(spec),
+            node.context().changedKeys(spec));
+    switch (next) {
+      case NextStage.Nothing _ -> verdicts.done(spec);
+      case NextStage.Continue(PackageRecord record) -> {
+        if (record.stage().isInterrupt()) {
+          atInterrupt(spec, record);
+        } else {
+          continueWith(spec, record);
+        }
+      }
+      case NextStage.Begin(PackageRecord record) -> begin(spec, record, failed);
+      case NextStage.TimedOut(PackageRecord record) -> verdicts.timedOut(spec, record, failed);
+      case NextStage.OwesInterrupt(PackageRecord record) -> {
+        if (!holds.heldAsAWhole(spec) && !holds.heldByPackages(spec, record)) {
+          verdicts.atInterrupt(spec, record);
+        }
+      }
+      case NextStage.Remove(PackageRecord record) -> remove(spec, record);
+      case NextStage.Cancel(PackageRecord record) -> cancel(spec, record);
+    }
+  }
+
+  private void continueWith(PackageSpec spec, PackageRecord record) {
+    Optional<JobFacts> running = unfinishedJob(spec, record);
+    if (running.isPresent()) {
+      verdicts.running(spec, record, running.get());
+      return;
+    }
+    // Without a Job the stage starts again with a full budget, whatever its state word (02 §1.2,
+    // §4.14).
+    begin(
+        spec,
+        record.state() == StageState.IN_PROGRESS ? record : record.with(StageState.IN_PROGRESS, 0),
+        Optional.empty());
+  }
+
+  /// A package at its interrupt that no group takes up: a Job stands for it, or nothing is owed any
+  /// more since its interrupt left the spec (04 §16.1).
+  private void atInterrupt(PackageSpec spec, PackageRecord record) {
+    boolean covered =
+        node.ownJobs().stream()
+            .anyMatch(
+                job -> job.key().stage() == record.stage() && job.covers().contains(record.ref()));
+    boolean owes =
+        OwedInterrupt.of(spec, record, node.context().changedKeys(spec)) instanceof Interrupt.Of;
+    if (covered || owes) {
+      verdicts.atInterrupt(spec, record);
+    } else if (record.stage() == Stage.UNINSTALL_INTERRUPT) {
+      if (remove(spec, record)) {
+        String action = "UninstallInterruptDropped";
+        String note =
+            "Package [%s] on node [%s]: its interrupt was removed from the spec before it ran"
+                .formatted(spec.ref().shown(), node.name());
+        work.then(node.event(true, "Apply", action, note));
+        work.then(node.eventOnNodeWright(true, "Apply", action, note));
+      }
+    } else {
+      begin(spec, record.movedTo(Stage.POST_INTERRUPT, spec), Optional.empty());
+    }
+  }
+
+  /// Its uninstall is over: the record goes (02 §4.8 #9).
+  private boolean remove(PackageSpec spec, PackageRecord record) {
+    if (holds.heldAsAWhole(spec) || work.wasJudged(record.ref())) {
+      return false;
+    }
+    work.remove(record.ref());
+    verdicts.report(spec, Reason.WAITS_FOR_WRITE, "its uninstall is complete");
+    return true;
+  }
+
+  private void begin(PackageSpec spec, PackageRecord record, Optional<JobFacts> failed) {
+    if (holds.held(spec, record)) {
+      enterUninstall(spec, record, failed);
+      return;
+    }
+    Optional<JobFacts> earlier = failed.or(() -> holds.earlierRun(spec, record)); // 4.8 #3; J51
+    // An earlier run's Job goes before the record moves: it would tell of this run if somebody took
+    // its marker away. One that failed keeps its stage from starting again until the record moves.
+    boolean moves = failed.isPresent() || earlier.isEmpty();
+    if (moves && !record.equals(node.entries().get(spec.ref()))) {
+      work.put(record); // stored before the Job is created (LW3)
+    }
+    if (earlier.isPresent()) {
+      work.then(new Action.DeleteJob(earlier.get(), "its stage must run again"));
+      verdicts.report(spec, Reason.WAITS_FOR_JOB_TO_GO, "an earlier Job is being deleted");
+      return;
+    }
+    ReconcileContext context = node.context();
+    holds.started();
+    if (record.stage() == Stage.CONFIG) {
+      work.put(record.withConfigDigest(context.deliveredDigest(spec)));
+    }
+    started.add(
+        new StageJob(
+            new JobKey(context.name(), spec.ref(), record.stage(), node.name()),
+            context.view().uid(),
+            context.view().generation(),
+            spec,
+            nodeOrder,
+            spec.stageTimeout().or(context.settings().stageTimeout()),
+            context.settings().backoffLimit(),
+            context.view().spec().additionalTolerations(),
+            context.deliveredKeys(spec)));
+    verdicts.report(
+        spec, verdicts.starting(started.getLast().key(), "stage " + record.stage().word()));
+  }
+
+  /// The record enters the uninstall lane before any drain (02 §4.8 #1): only the Job waits for a
+  /// quiet node.
+  private void enterUninstall(PackageSpec spec, PackageRecord record, Optional<JobFacts> failed) {
+    boolean enters =
+        record.stage() == Stage.UNINSTALL && !record.equals(node.entries().get(spec.ref()));
+    if (enters && holds.onlyByDrain(spec, record)) {
+      failed.ifPresent(
+          job -> work.then(new Action.DeleteJob(job, "its package is being uninstalled")));
+      work.put(record);
+    }
+  }
+
+  /// A cancelled uninstall: its Job goes before the record moves (02 §4.9).
+  private void cancel(PackageSpec spec, PackageRecord record) {
+    if (holds.heldAsAWhole(spec)) {
+      return;
+    }
+    Optional<JobFacts> job =
+        node.ownJobs().stream()
+            .filter(j -> j.key().ref().equals(spec.ref()) && j.key().stage().inUninstallLane())
+            .filter(j -> j.unfinished() || FailedStages.mark(node, recordOf(spec)).isPresent())
+            .findFirst();
+    if (job.isPresent()) {
+      if (!job.get().deleting()) {
+        work.then(new Action.DeleteJob(job.get(), "its uninstall was cancelled"));
+      }
+      verdicts.report(spec, Reason.WAITS_FOR_JOB_TO_GO, "stopping the cancelled uninstall");
+      return;
+    }
+    begin(spec, record, Optional.empty());
+  }
+
+  private PackageRecord recordOf(PackageSpec spec) {
+    PackageRecord record = work.entries().get(spec.ref());
+    if (record == null) {
+      throw new IllegalStateException("no record of " + spec.ref() + " on " + node.name());
+    }
+    return record;
+  }
+
+  private Optional<JobFacts> unfinishedJob(PackageSpec spec, PackageRecord record) {
+    for (JobFacts job : node.ownJobs()) {
+      if (job.unfinished()
+          && !job.deleting()
+          && job.key().stage() == record.stage()
+          && job.key().ref().equals(spec.ref())) {
+        return Optional.of(job);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,277 @@
+package io.nodewright.engine.internal.report;
+
+import io.nodewright.engine.drain.DrainBlocker;
+import io.nodewright.engine.drain.DrainTexts;
+import io.nodewright.engine.internal.facts.Deletion.DeletionHold;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.PlannedNode;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.status.Conditions;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Texts;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Derives the NodeWright's conditions from its node plans.
+final class ConditionReport {
+
+  static final String PROTECTED_PODS = "NonInterruptPodsRunning";
+
+  private final ReconcileContext context;
+  private final Scope scope;
+  private final List<PlannedNode> notable = new ArrayList<>();
+
+  /// @param planned nodes that were planned by themselves: of others there is nothing to tell
+  ConditionReport(ReconcileContext context, Scope scope, List<PlannedNode> planned) {
+    this.context = context;
+    this.scope = scope;
+    for (PlannedNode each : planned) {
+      if (!each.plan().plain()) {
+        notable.add(each);
+      }
+    }
+  }
+
+  /// All of them.
+  ///
+  /// @param status the roll-up
+  /// @param statuses status of each node
+  /// @param complete nodes on which LD7 holds
+  /// @param applied the message of the latest stage start; empty when none began in this pass
+  /// @param rolloutStopped the message of `RolloutStopped`; empty when no compartment is stopped
+  /// @param deletionBlocked reason and message while the deletion is held
+  Conditions all(
+      Status status,
+      ByName<Status> statuses,
+      List<String> complete,
+      Optional<String> applied,
+      String rolloutStopped,
+      Optional<DeletionHold> deletionBlocked) {
+    Conditions conditions =
+        new Conditions(
+            context.view().status().conditions(), context.view().generation(), context.now());
+    String ready = Texts.ready(complete, statuses);
+    conditions.set("Ready", status == Status.COMPLETE, readyReason(status), ready);
+    transition(conditions, status, ready);
+    blocked(conditions);
+    drainBlocked(conditions);
+    skipped(conditions);
+    applied.ifPresentOrElse(
+        message -> conditions.set("ApplyPackage", true, "ApplyPackage", message),
+        () -> conditions.keep("ApplyPackage"));
+    if (context.policyMissing()) {
+      conditions.set(
+          "DeploymentPolicyNotFound",
+          true,
+          "DeploymentPolicyNotFound",
+          "DeploymentPolicy \"" + context.view().spec().deploymentPolicy() + "\" not found");
+    }
+    if (!rolloutStopped.isEmpty()) {
+      conditions.set("RolloutStopped", true, "FailureThreshold", rolloutStopped);
+    }
+    uninstall(conditions);
+    malformed(conditions);
+    deletionBlocked.ifPresent(
+        hold -> conditions.set("DeletionBlocked", true, hold.reason(), hold.message()));
+    UnsupportedNodes.addTo(conditions, scope);
+    return conditions;
+  }
+
+  private static String readyReason(Status status) {
+    return switch (status) {
+      case COMPLETE -> "NodesConverged";
+      case IN_PROGRESS -> "Progressing";
+      case BLOCKED -> "Blocked";
+      case ERRORING -> "Erroring";
+      case PAUSED -> "Paused";
+      case WAITING -> "Waiting";
+      case DISABLED -> "Disabled";
+      case UNKNOWN -> "Unknown";
+    };
+  }
+
+  private void transition(Conditions conditions, Status status, String ready) {
+    Status before = context.view().status().status();
+    boolean moved = context.view().status().present() && before != status;
+    conditions.setTransition(
+        status == Status.COMPLETE,
+        status.word(),
+        moved ? "Transitioned [%s] -> [%s]".formatted(before.word(), status.word()) : ready);
+  }
+
+  private void blocked(Conditions conditions) {
+    List<String> items = new ArrayList<>();
+    for (PackageSpec spec : context.packages().values()) {
+      if (context.uninstalls(spec) || !dependsOnUninstall(spec) || doneEverywhere(spec)) {
+        continue;
+      }
+      for (String dependency : spec.dependsOn().keySet()) {
+        PackageSpec target = context.packages().get(dependency);
+        if (target != null && context.uninstalls(target)) {
+          items.add(
+              "package %s is blocked: dependency %s %s"
+                  .formatted(
+                      spec.name(),
+                      dependency,
+                      recordedAnywhere(target) ? "is being uninstalled" : "has been uninstalled"));
+        }
+      }
+    }
+    if (!items.isEmpty()) {
+      conditions.set("Blocked", true, "DependencyUninstalled", String.join("; ", items));
+      return;
+    }
+    context
+        .graph()
+        .missing()
+        .forEach(
+            (name, absent) ->
+                absent.forEach(
+                    dependency ->
+                        items.add(
+                            "package %s is blocked: dependency %s is not defined"
+                                .formatted(name, dependency))));
+    if (!items.isEmpty()) {
+      conditions.set("Blocked", true, "DependencyMissing", String.join("; ", items));
+      return;
+    }
+    SortedSet<String> held = new TreeSet<>();
+    for (PlannedNode each : notable) {
+      NodeContext node = each.node();
+      if (!node.drain().heldBy().isEmpty()) {
+        held.add(node.name());
+      }
+    }
+    if (!held.isEmpty()) {
+      conditions.set("Blocked", true, PROTECTED_PODS, DrainTexts.barrier(held));
+    }
+  }
+
+  /// Nodes with pods that block a drain, as recorded (04 §7.2).
+  private void drainBlocked(Conditions conditions) {
+    SortedMap<String, List<DrainBlocker>> blockers = new TreeMap<>();
+    for (PlannedNode each : notable) {
+      NodeContext node = each.node();
+      // The blockers of a held node go stale. With unreadable state they are all that is known.
+      boolean current = each.holds().open() || each.holds().has(Reason.STATE_UNREADABLE);
+      if (current && !node.record().drainBlocked().isEmpty()) {
+        blockers.put(node.name(), node.record().drainBlocked());
+      }
+    }
+    if (!blockers.isEmpty()) {
+      conditions.set(
+          "DrainBlocked",
+          true,
+          DrainTexts.reason(blockers),
+          DrainTexts.blocked(blockers, scope.representatives().size()));
+    }
+  }
+
+  private boolean dependsOnUninstall(PackageSpec spec) {
+    for (String dependency : spec.dependsOn().keySet()) {
+      PackageSpec target = context.packages().get(dependency);
+      if (target != null && context.uninstalls(target)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean doneEverywhere(PackageSpec spec) {
+    for (NodeContext node : scope.representatives().values()) {
+      if (!PackageProgress.doneForGood(spec, node.entries(), context.changedKeys(spec))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean recordedAnywhere(PackageSpec spec) {
+    return scope.representatives().values().stream()
+        .anyMatch(node -> node.entries().containsKey(spec.ref()));
+  }
+
+  private void skipped(Conditions conditions) {
+    SortedSet<String> tainted = new TreeSet<>();
+    SortedSet<String> ignored = new TreeSet<>();
+    for (PlannedNode each : notable) {
+      NodeContext node = each.node();
+      if (each.holds().has(Reason.TAINTED) && !each.plan().complete()) {
+        tainted.add(node.name());
+      }
+      if (each.holds().has(Reason.IGNORED)) {
+        ignored.add(node.name());
+      }
+    }
+    conditions.set(
+        "TaintNotTolerable",
+        !tainted.isEmpty(),
+        "TaintNotTolerable",
+        tainted.isEmpty()
+            ? "All nodes have tolerable taints."
+            : Texts.skipped(
+                tainted, "taints that are not tolerable", "taints that are not tolerable"));
+    conditions.set(
+        "NodesIgnored",
+        !ignored.isEmpty(),
+        "NodesIgnored",
+        ignored.isEmpty()
+            ? "No nodes have ignore label set."
+            : Texts.skipped(ignored, "ignore label set", "ignore label set"));
+  }
+
+  private void uninstall(Conditions conditions) {
+    SortedSet<String> running = new TreeSet<>();
+    SortedSet<String> failing = new TreeSet<>();
+    for (PlannedNode each : notable) {
+      NodeContext node = each.node();
+      for (PackageRecord entry : node.entries().values()) {
+        if (entry.inUninstallCycle() && context.wants(entry.ref())) {
+          running.add(entry.ref().name());
+          if (entry.state() == StageState.ERRORING) {
+            failing.add(entry.ref().name() + " on " + node.name());
+          }
+        }
+      }
+    }
+    if (!running.isEmpty()) {
+      conditions.set(
+          "UninstallInProgress",
+          true,
+          "UninstallInProgress",
+          "Uninstalling package(s) " + Texts.some(running));
+    }
+    if (!failing.isEmpty()) {
+      conditions.set(
+          "UninstallFailed",
+          true,
+          "UninstallPodFailing",
+          "Uninstall is failing: " + Texts.some(failing) + "; see the node's events");
+    }
+  }
+
+  private void malformed(Conditions conditions) {
+    SortedSet<String> names = new TreeSet<>();
+    for (PlannedNode each : notable) {
+      NodeContext node = each.node();
+      if (each.holds().has(Reason.STATE_UNREADABLE)) {
+        names.add(node.name());
+      }
+    }
+    if (!names.isEmpty()) {
+      conditions.set("NodeStateMalformed", true, "ParseError", Texts.malformed(names));
+    }
+  }
+}

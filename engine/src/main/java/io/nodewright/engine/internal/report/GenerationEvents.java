@@ -1,0 +1,82 @@
+package io.nodewright.engine.internal.report;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.ConfigGates;
+import io.nodewright.engine.internal.plan.SupersededUninstall;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.status.Texts;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Events for spec changes that have no immediate effect, emitted once per generation.
+final class GenerationEvents {
+
+  private final ReconcileContext context;
+  private final Scope scope;
+  private final ConfigGates gates;
+
+  GenerationEvents(ReconcileContext context, Scope scope, ConfigGates gates) {
+    this.context = context;
+    this.scope = scope;
+    this.gates = gates;
+  }
+
+  /// The events; none when the generation was told of before.
+  List<Action> events() {
+    List<Action> events = new ArrayList<>();
+    if (!context.firstOfGeneration()) {
+      return events;
+    }
+    for (PackageSpec spec : context.packages().values()) {
+      gates
+          .held(spec)
+          .ifPresent(why -> events.add(event(false, "Config", "ConfigHeld", spec, why)));
+      if (context.uninstalls(spec) && !context.view().deleting()) {
+        uninstall(spec, events);
+      }
+    }
+    return events;
+  }
+
+  private void uninstall(PackageSpec spec, List<Action> events) {
+    List<String> superseded =
+        scope.nodes().values().stream()
+            .filter(node -> SupersededUninstall.of(spec, node.entries()).isPresent())
+            .map(NodeContext::name)
+            .toList();
+    if (!superseded.isEmpty()) { // 02 §4.11
+      events.add(
+          event(
+              true,
+              "Apply",
+              "UninstallVersionChanged",
+              spec,
+              "uninstall is requested, but node(s) %s have another version of it; see kubectl nodewright explain"
+                  .formatted(Texts.some(superseded))));
+    } else if (scope.representatives().values().stream()
+        .noneMatch(node -> recorded(node, spec.ref()))) {
+      events.add( // 02 §4.10
+          event(
+              false,
+              "Apply",
+              "UninstallNothingRecorded",
+              spec,
+              "uninstall is requested, but no node has a record of it; it is not installed"
+                  + " while uninstall.apply is true"));
+    }
+  }
+
+  private static boolean recorded(NodeContext node, PackageRef ref) {
+    return node.entries().containsKey(ref);
+  }
+
+  private Action event(
+      boolean warning, String reason, String action, PackageSpec spec, String what) {
+    return context.event(
+        warning, reason, action, "Package [%s]: %s".formatted(spec.ref().shown(), what));
+  }
+}

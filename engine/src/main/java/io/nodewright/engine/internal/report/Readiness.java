@@ -1,0 +1,111 @@
+package io.nodewright.engine.internal.report;
+
+import io.nodewright.engine.configgate.ConfigBounds;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.ConfigGates;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.RolloutStep;
+import io.nodewright.engine.status.Conditions;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Texts;
+import java.util.List;
+import java.util.Optional;
+
+/// Decides what tools that wait for a NodeWright are told: done, in progress or stalled.
+final class Readiness {
+  private final ReconcileContext context;
+  private final Scope scope;
+  private final ConfigGates gates;
+
+  /// Why the rollout cannot finish without a person.
+  record Stall(String reason, String message) {}
+
+  Readiness(ReconcileContext context, Scope scope, ConfigGates gates) {
+    this.context = context;
+    this.scope = scope;
+    this.gates = gates;
+  }
+
+  /// Corrects the roll-up for pending work that the nodes' records do not show yet.
+  Status status(Status rollUp) {
+    if (rollUp != Status.COMPLETE) {
+      return rollUp;
+    }
+    boolean invalid = specProblem().isPresent();
+    if (!invalid && !gates.pending() && !scope.anyAwaitsTaint() && !anyRebooted()) {
+      return Status.COMPLETE;
+    }
+    if (context.view().disabled()) {
+      return Status.DISABLED;
+    }
+    return invalid ? Status.BLOCKED : Status.IN_PROGRESS;
+  }
+
+  private boolean anyRebooted() {
+    return context.settings().reapplyOnReboot()
+        && scope.representatives().values().stream().anyMatch(node -> node.reboot().due());
+  }
+
+  private Optional<String> specProblem() {
+    return context
+        .specProblem()
+        .or(
+            () ->
+                context.packages().values().stream()
+                    .flatMap(spec -> ConfigBounds.problem(spec.configMap()).stream())
+                    .findFirst());
+  }
+
+  /// Empty while any node can make progress, and for a deliberate hold such as a pause.
+  ///
+  /// @param stopped the message of `RolloutStopped`; empty if no compartment is stopped
+  Optional<Stall> stall(Status status, ByName<Status> nodes, RolloutStep step, String stopped) {
+    if (status == Status.COMPLETE || context.suspended()) {
+      return Optional.empty();
+    }
+    Optional<String> problem = specProblem();
+    if (problem.isPresent()) {
+      return Optional.of(new Stall("InvalidSpec", problem.get()));
+    }
+    if (status == Status.IN_PROGRESS
+        || gates.delivering()
+        || !step.admitted().isEmpty()
+        || step.running().stream().anyMatch(node -> nodes.get(node) != Status.ERRORING)) {
+      return Optional.empty();
+    }
+    if (!stopped.isEmpty()) {
+      return Optional.of(new Stall("RolloutStopped", stopped));
+    }
+    if (status != Status.ERRORING) {
+      return Optional.empty();
+    }
+    List<String> failed =
+        nodes.keySet().stream().filter(node -> nodes.get(node) == Status.ERRORING).toList();
+    return Optional.of(
+        new Stall(
+            "NodesFailed",
+            "Failed on %s. For the cause, run `kubectl nodewright explain %s`."
+                .formatted(Texts.some(failed), context.name())));
+  }
+
+  /// The last generation that completed, or 0 to omit the field. kstatus ignores `Stalled` while
+  /// the field names an older generation, and naming the current one would claim pending work.
+  long observedGeneration(Status status, boolean stalled) {
+    long current = context.view().generation();
+    long last = status == Status.COMPLETE ? current : context.view().status().observedGeneration();
+    return stalled && last != current ? 0 : last;
+  }
+
+  void addTo(Conditions conditions, Optional<Stall> stall) {
+    stall.ifPresent(why -> conditions.set("Stalled", true, why.reason(), why.message()));
+    if (gates.pending()) {
+      conditions.set(
+          "ConfigPending",
+          true,
+          "ConfigChanged",
+          "The changed configMap of %s has not been delivered yet."
+              .formatted(Texts.some(gates.pendingPackages())));
+    }
+  }
+}

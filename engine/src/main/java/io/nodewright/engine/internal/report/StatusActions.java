@@ -1,0 +1,145 @@
+package io.nodewright.engine.internal.report;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.internal.admission.StopRecord;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.ConfigGates;
+import io.nodewright.engine.internal.plan.OwnedConfigMaps;
+import io.nodewright.engine.internal.plan.PlannedNode;
+import io.nodewright.engine.status.Condition;
+import io.nodewright.engine.status.Conditions;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Texts;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Adds the status write, and the events that accompany it, to the NodeWright's own actions.
+public final class StatusActions {
+  private final ReconcileContext context;
+  private final Scope scope;
+  private final List<Action> own;
+
+  public StatusActions(Scope scope, List<Action> own) {
+    this.context = scope.context();
+    this.scope = scope;
+    this.own = own;
+  }
+
+  /// The message of `ApplyPackage`, and one event for all nodes that make the same step in this
+  /// pass.
+  Optional<String> applied(List<PlannedNode> planned) {
+    SortedMap<String, List<String>> steps = new TreeMap<>();
+    Optional<String> latest = Optional.empty();
+    for (PlannedNode each : planned) {
+      String node = each.node().name();
+      for (StageJob job : each.plan().started()) {
+        String shown = job.key().ref().shown();
+        steps
+            .computeIfAbsent(shown + "|" + job.key().stage().word(), _ -> new ArrayList<>())
+            .add(node);
+        latest = Optional.of("Applying package [" + shown + "] to node [" + node + "]");
+      }
+    }
+    steps.forEach(
+        (step, nodes) -> {
+          int bar = step.indexOf('|');
+          String stage = step.substring(bar + 1);
+          own.add(
+              context.event(
+                  false,
+                  "Apply",
+                  stage,
+                  "Applying package [%s] to node [%s] stage [%s]"
+                      .formatted(step.substring(0, bar), Texts.some(nodes), stage)));
+        });
+    return latest;
+  }
+
+  public void publish(PublishedStatus status, BatchReport rollout, ConfigGates gates) {
+    String version = context.settings().operatorVersion();
+    if (!context.view().operatorVersion().equals(version)) {
+      // Both writes name the object's version: the status follows in the next pass.
+      own.addFirst(new Action.StampVersion(context.view(), version));
+      return;
+    }
+    Optional<Action> stops = StopRecord.update(context.view(), status);
+    if (stops.isPresent()) {
+      own.addFirst(stops.get()); // first, so that every published stop survives a restore
+      return;
+    }
+    StatusChange change = new StatusChange(context.view().status(), status);
+    if (change.any()) {
+      own.addFirst(new Action.WriteStatus(context.view(), status, change.urgent()));
+      own.addAll(new GenerationEvents(context, scope, gates).events());
+      if (change.firstNodes()) {
+        own.addAll(new OwnedConfigMaps(context, scope).firstNodeEvents());
+      }
+      own.addAll(change.drainWarnings().stream().map(this::drainWarnings).toList());
+      change
+          .transitionNote()
+          .ifPresent(note -> own.add(context.event(false, "State", status.status().word(), note)));
+      own.addAll(rollout.events());
+      warn(change);
+    }
+  }
+
+  /// IE2 and IE10: what holds drains, when it begins to.
+  private Action drainWarnings(Condition condition) {
+    String action = condition.type().equals("DrainBlocked") ? "DrainBlocked" : condition.reason();
+    return context.event(true, "Drain", action, condition.message());
+  }
+
+  /// Reports what keeps a deleted NodeWright from releasing its nodes. The rest of the status stays
+  /// as it is.
+  public PublishedStatus publishDeletion(List<Verdict> verdicts) {
+    PublishedStatus before = context.view().status();
+    Conditions conditions =
+        new Conditions(before.conditions(), context.view().generation(), context.now());
+    before.conditions().stream()
+        .map(Condition::type)
+        .distinct()
+        .filter(type -> !type.equals("DeletionBlocked") && !type.equals(HeldNodes.CONDITION))
+        .forEach(conditions::keep);
+    verdicts.stream()
+        .filter(wait -> wait.reason().severity() == Severity.BLOCKED)
+        .findFirst()
+        .ifPresent(
+            wait ->
+                conditions.set(
+                    "DeletionBlocked",
+                    true,
+                    wait.reason().word(),
+                    wait.message() + "; " + wait.release()));
+    HeldNodes.of(before).update(conditions, verdicts, context.now());
+    PublishedStatus status = before.withConditions(conditions.all());
+    StatusChange change = new StatusChange(before, status);
+    if (change.any()) {
+      own.add(new Action.WriteStatus(context.view(), status, true));
+      warn(change);
+    }
+    return status;
+  }
+
+  private void warn(StatusChange change) {
+    for (Condition condition : change.warnings()) {
+      String action = condition.type().equals("DeletionBlocked") ? "Finalize" : condition.reason();
+      own.add(context.event(true, condition.type(), action, condition.message()));
+    }
+    for (Verdict wait : change.newWaits()) {
+      own.add(
+          context.event(
+              wait.reason().severity() != Severity.HELD,
+              "Wait",
+              HeldNodes.CONDITION,
+              HeldNodes.describe(wait)));
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.nodewright.engine.internal.report;
+
+import io.nodewright.engine.internal.admission.BudgetMessages;
+import io.nodewright.engine.status.Condition;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Verdict;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/// The difference between the stored status and the new one.
+///
+/// @param before stored
+/// @param after to be stored
+record StatusChange(PublishedStatus before, PublishedStatus after) {
+
+  /// Whether anything differs.
+  boolean any() {
+    return !after.equals(before);
+  }
+
+  /// Whether something waits for the write: memory that decisions need, or what people are alarmed
+  /// by. Copies of node records and counts may follow later; so may members that are through, since
+  /// each pass finds them so again, and who takes their place is in the same write.
+  boolean urgent() {
+    return !before.present()
+        || before.status() != after.status()
+        || before.observedGeneration() != after.observedGeneration()
+        || gained(before.nodePriority(), after.nodePriority())
+        || gained(before.nodeOrder(), after.nodeOrder())
+        || !before.nodeBootIds().equals(after.nodeBootIds())
+        || !before.configUpdates().equals(after.configUpdates())
+        || !before.packageList().equals(after.packageList())
+        || !newWaits().isEmpty()
+        || !batches(before).equals(batches(after))
+        || !claims(before).equals(claims(after));
+  }
+
+  /// Whether nodes are seen where the stored status knew of none, and none was a member before:
+  /// those that are selected again are not the first.
+  boolean firstNodes() {
+    return before.present()
+        && !before.packageList().isEmpty() // a migration hold stores only conditions
+        && before.nodeStatus().isEmpty()
+        && before.nodeOrderOffset() == 0
+        && !after.nodeStatus().isEmpty();
+  }
+
+  /// The note of the transition event; empty when the status word stays, or was never stored
+  /// before.
+  Optional<String> transitionNote() {
+    return before.present() && before.status() != after.status()
+        ? Optional.of(
+            "NodeWright transitioned [%s] -> [%s]"
+                .formatted(before.status().word(), after.status().word()))
+        : Optional.empty();
+  }
+
+  /// Conditions that begin to say that pods hold drains, or say so for another reason (IE2, IE10).
+  List<Condition> drainWarnings() {
+    return after.conditions().stream()
+        .filter(
+            condition ->
+                condition.type().equals("DrainBlocked")
+                    || (condition.type().equals("Blocked") && condition.reason().equals(ConditionReport.PROTECTED_PODS)))
+        .filter(condition -> !claims(before).contains(claim(condition)))
+        .toList();
+  }
+
+  /// Newly raised conditions that also get a Warning event.
+  List<Condition> warnings() {
+    return after.conditions().stream()
+        .filter(
+            condition ->
+                condition.type().equals(BudgetMessages.CONDITION)
+                    || condition.type().equals("DeletionBlocked")
+                    || condition.type().equals(UnsupportedNodes.CONDITION))
+        .filter(condition -> !claims(before).contains(claim(condition)))
+        .toList();
+  }
+
+  /// The entries of `NodesHeld` whose reason was not reported before.
+  List<Verdict> newWaits() {
+    HeldNodes stored = HeldNodes.of(before);
+    return HeldNodes.of(after).waits().stream()
+        .filter(wait -> stored.find(wait.reason()).isEmpty())
+        .toList();
+  }
+
+  private static <V> boolean gained(SortedMap<String, V> before, SortedMap<String, V> after) {
+    return !after.equals(before)
+        && after.entrySet().stream()
+            .anyMatch(entry -> !entry.getValue().equals(before.get(entry.getKey())));
+  }
+
+  private static List<Object> batches(PublishedStatus status) {
+    return status.compartments().entrySet().stream()
+        .map(entry -> (Object) List.of(entry.getKey(), entry.getValue().batch()))
+        .toList();
+  }
+
+  private static List<Object> claims(PublishedStatus status) {
+    return status.conditions().stream()
+        .filter(condition -> !condition.type().equals("Transition"))
+        .map(StatusChange::claim)
+        .toList();
+  }
+
+  private static Object claim(Condition condition) {
+    return List.of(
+        condition.type(), condition.deprecatedTwin(), condition.holds(), condition.reason());
+  }
+}

@@ -1,0 +1,181 @@
+package io.nodewright.engine.internal.report;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.admission.BudgetMessages;
+import io.nodewright.engine.internal.facts.Deletion;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.ConfigGates;
+import io.nodewright.engine.internal.plan.NodePlan;
+import io.nodewright.engine.internal.plan.NodePlans;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.ordering.OrderGate;
+import io.nodewright.engine.rollout.Membership;
+import io.nodewright.engine.status.Conditions;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.PublishedStatus.CompartmentStatus;
+import io.nodewright.engine.status.RollUp;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/// Derives the NodeWright's status from its node plans.
+public final class StatusReport {
+
+  private final ReconcileContext context;
+  private final Scope scope;
+  private final OrderGate gate;
+  private final NodePlans planned;
+  private final ByName<NodePlan> plans;
+  private final Batches rollout;
+  private final ConfigGates gates;
+
+  public StatusReport(
+      Scope scope, OrderGate gate, NodePlans planned, Batches rollout, ConfigGates gates) {
+    this.context = scope.context();
+    this.scope = scope;
+    this.gate = gate;
+    this.planned = planned;
+    this.plans = planned.all();
+    this.rollout = rollout;
+    this.gates = gates;
+  }
+
+  /// Derives the status and adds the writes and events that publish it to `actions`.
+  public PublishedStatus publish(List<Verdict> verdicts, List<Action> actions) {
+    StatusActions writes = new StatusActions(scope, actions);
+    PublishedStatus status = derive(writes.applied(planned.individual()), verdicts);
+    writes.publish(status, new BatchReport(context, rollout), gates);
+    return status;
+  }
+
+  private PublishedStatus derive(Optional<String> applied, List<Verdict> verdicts) {
+    ByName.Builder<Status> statusOf = new ByName.Builder<>(plans);
+    ByName.Builder<NodeState.Known> stateOf = new ByName.Builder<>(plans);
+    List<String> complete = new ArrayList<>(plans.size());
+    EnumSet<Status> found = EnumSet.noneOf(Status.class);
+    int inProgress = 0;
+    for (int place = 0; place < plans.size(); place++) {
+      String name = plans.name(place);
+      NodePlan plan = plans.value(place);
+      Status status = plan.status();
+      statusOf.add(name, status);
+      found.add(status);
+      inProgress += status == Status.IN_PROGRESS || status == Status.ERRORING ? 1 : 0;
+      if (plan.published() instanceof NodeState.Known known && !known.entries().isEmpty()) {
+        stateOf.add(name, known);
+      }
+      if (plan.complete()) {
+        complete.add(name);
+      }
+    }
+
+    Status rollUp = status(found, complete.size() == plans.size());
+    return assemble(
+        new Nodes(rollUp, statusOf.build(), stateOf.build(), complete, inProgress),
+        applied,
+        verdicts);
+  }
+
+  /// The nodes' plans, summed up.
+  private record Nodes(
+      Status rollUp,
+      ByName<Status> statuses,
+      ByName<NodeState.Known> states,
+      List<String> complete,
+      int inProgress) {}
+
+  private PublishedStatus assemble(Nodes nodes, Optional<String> applied, List<Verdict> verdicts) {
+    Readiness readiness = new Readiness(context, scope, gates);
+    Status status = readiness.status(nodes.rollUp());
+    BatchReport batches = new BatchReport(context, rollout);
+    Membership membership = rollout.membership(nodes.rollUp());
+    SortedMap<String, CompartmentStatus> compartments = batches.published(membership, plans);
+    PublishedStatus before = context.view().status();
+    String stopped = batches.stopped(compartments, plans);
+    Optional<Readiness.Stall> stall =
+        readiness.stall(status, nodes.statuses(), rollout.step(), stopped);
+    Conditions conditions =
+        new ConditionReport(context, scope, planned.individual())
+            .all(
+                status,
+                nodes.statuses(),
+                nodes.complete(),
+                applied,
+                stopped,
+                new Deletion(scope).hold());
+    BudgetMessages.addTo(conditions, rollout.step().holds());
+    readiness.addTo(conditions, stall);
+    HeldNodes.of(before).update(conditions, verdicts, context.now());
+    return new PublishedStatus(
+        status,
+        true,
+        readiness.observedGeneration(status, stall.isPresent()),
+        nodes.statuses(),
+        nodes.states(),
+        nodes.inProgress(),
+        nodes.complete().size() + "/" + plans.size(),
+        packageList(),
+        conditions.all(),
+        membership.pickedAt(),
+        membership.orderOffset(),
+        membership.order(),
+        bootIds(before),
+        gates.configUpdates(),
+        compartments);
+  }
+
+  private Status status(EnumSet<Status> ofNodes, boolean everyNodeComplete) {
+    return new RollUp(
+            context.view().paused(),
+            context.view().disabled(),
+            context.policyMissing(),
+            gate.barrier().isPresent(),
+            ofNodes,
+            everyNodeComplete)
+        .status();
+  }
+
+  private String packageList() {
+    List<String> items = new ArrayList<>();
+    for (PackageSpec spec : context.packages().values()) {
+      items.add(spec.ref().shown());
+    }
+    items.sort(Comparator.naturalOrder());
+    return String.join(",", items);
+  }
+
+  private ByName<String> bootIds(PublishedStatus before) {
+    ByName<String> reported = scope.index().bootIds();
+    if (!context.settings().reapplyOnReboot()
+        && plans.size() == scope.index().nodes().size()
+        && plans.size() == reported.size()) {
+      return reported; // nearly always: all nodes are in scope, and each reports one
+    }
+    ByName<NodeContext> cases = scope.nodes();
+    ByName.Builder<String> ids = new ByName.Builder<>(cases);
+    for (int place = 0; place < cases.size(); place++) {
+      String name = cases.name(place);
+      NodeContext node = cases.value(place);
+      boolean handled = node.reboot().handled();
+      String id =
+          node.node().bootId().isEmpty() || !handled
+              ? before.nodeBootIds().getOrDefault(name, "")
+              : node.node().bootId();
+      if (!id.isEmpty()) {
+        ids.add(name, id);
+      }
+    }
+    return ids.build();
+  }
+}

@@ -1,0 +1,74 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.internal.admission.Admission;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// A new check needs no change to caching, requeueing or reporting.
+class AdmissionCheckTest {
+  private static final Instant DEADLINE = Fixtures.START.plusSeconds(90);
+
+  private final TestFleet fleet =
+      new TestFleet()
+          .nodes("n1", "n2", "n3")
+          .nodeWright(
+              aNodeWright("nw").with(aPackage("a", "1.0.0").interrupt(Interrupt.Type.REBOOT)));
+
+  private static Held held(Effect effect, Instant until) {
+    return new Held(effect, Reason.BUDGET_EXHAUSTED, "closed", "wait", new Since.Unknown(), until);
+  }
+
+  @Test
+  void anIdleRolloutStartsWhenAHoldExpires() {
+    fleet
+        .check(
+            node ->
+                node.context().now().isBefore(DEADLINE)
+                    ? held(Effect.DELAY, DEADLINE)
+                    : Admission.OPEN)
+        .settle();
+    assertEquals(List.of(), fleet.cordoned());
+    assertEquals(Status.WAITING, fleet.status("n1", "nw"));
+    assertEquals(DEADLINE, fleet.last().lookAgainAt());
+    assertTrue(
+        fleet
+            .condition("nw", "NodesHeld")
+            .orElseThrow()
+            .message()
+            .endsWith(": closed. Remedy: wait. Also on 2 other node(s)."));
+    assertEquals(3, fleet.wait(Duration.ofSeconds(90)).settle().cordoned().size());
+  }
+
+  @Test
+  void anOpenCheckAlsoSetsTheDeadline() {
+    fleet.check(_ -> new Admission.Open(DEADLINE)).runToTheEnd();
+    assertEquals(DEADLINE, fleet.last().lookAgainAt());
+  }
+
+  @Test
+  void aCheckCanDistinguishNodesThatTheCacheTreatsAsIdentical() {
+    fleet
+        .relabel("n2", "zone", "b")
+        .check(
+            node ->
+                node.node().labels().containsKey("zone")
+                    ? held(Effect.BLOCK, Instant.MAX)
+                    : Admission.OPEN)
+        .settle();
+    assertEquals(List.of("n1", "n3"), fleet.cordoned());
+    assertEquals(Status.BLOCKED, fleet.status("n2", "nw"));
+  }
+}

@@ -1,0 +1,138 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.Fixtures.aNode;
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.internal.admission.AdmissionChecks;
+import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.admission.RolloutNodes;
+import io.nodewright.engine.internal.cache.CachingPlanner;
+import io.nodewright.engine.internal.cache.PlanCache;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.ConfigGates;
+import io.nodewright.engine.internal.plan.NodePlan;
+import io.nodewright.engine.internal.plan.NodePlans;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.status.Verdicts;
+import java.util.List;
+import java.util.Optional;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/// A node gets the plan of its class only where its own would be the same but for its name.
+class NodeClassTest {
+
+  @Property(tries = 40)
+  void thePlanOfAClassIsThatOfEachNode(
+      @ForAll @Size(min = 5, max = 30) List<@IntRange(min = 0, max = 41) Integer> steps) {
+    TestFleet fleet = aFleet();
+    for (int step : steps) {
+      happens(fleet, step / 6, "n" + (step % 6 + 1));
+      fleet.pass("base");
+      compare(fleet.snapshot(), "base");
+      fleet.pass("late");
+      compare(fleet.snapshot(), "late");
+    }
+  }
+
+  @Test
+  @DisplayName("nodes that wait alike are planned once")
+  void waitingNodes() {
+    TestFleet fleet = aFleet();
+    fleet.settle();
+    assertTrue(compare(fleet.snapshot(), "base") >= 4);
+  }
+
+  private static TestFleet aFleet() {
+    return new TestFleet()
+        .nodes("n1", "n2", "n3", "n4", "n5")
+        .node(aNode("n6").label("zone", "a"))
+        .nodeWright(
+            aNodeWright("base")
+                .priority(1)
+                .budget(new Budget.Count(2))
+                .with(aPackage("kernel", "1.0.0").uninstall(true, false))
+                .with(aPackage("agent", "1.0.0").dependsOn("kernel", "1.0.0")))
+        .nodeWright(
+            aNodeWright("late")
+                .with(aPackage("driver", "1.0.0").interrupt(Interrupt.Type.REBOOT))
+                .with(aPackage("sysctl", "1.0.0")));
+  }
+
+  private static void happens(TestFleet fleet, int what, String node) {
+    switch (what) {
+      case 0, 1, 2 -> {
+        for (JobFacts job : List.copyOf(fleet.jobs())) {
+          if (job.key().node().equals(node) && job.unfinished()) {
+            fleet.complete(node, job.key().ref().name());
+          }
+        }
+      }
+      case 3 -> fleet.ignore(node, !fleet.view(node).ignored());
+      case 4 ->
+          fleet.taint(
+              node,
+              fleet.view(node).taints().isEmpty()
+                  ? new Taint[] {new Taint("gpu", "", "NoSchedule")}
+                  : new Taint[0]);
+      case 5 -> fleet.settle();
+      case 6 -> fleet.edit("late", aNodeWright("late").with(aPackage("sysctl", "1.1.0")));
+      default -> throw new IllegalArgumentException("no step " + what);
+    }
+  }
+
+  /// Compares each node's plan with one made from scratch, and returns how many were shared.
+  private static int compare(FleetSnapshot seen, String name) {
+    ReconcileContext context =
+        new ReconcileContext(
+            seen, Optional.ofNullable(seen.nodeWrights().get(name)).orElseThrow(), Fixtures.START);
+    CachingPlanner planner = new PlanCache().planner(context);
+    Scope scope = planner.scope();
+    List<NodeContext> alone =
+        scope.nodes().values().stream()
+            .map(
+                node ->
+                    new NodeContext(context, node.node(), node.jobs(), node.order(), node.member()))
+            .toList();
+    Batches batches = planner.admit(AdmissionChecks.of(scope));
+    assertEquals(
+        new Batches(scope, AdmissionChecks.of(scope), i -> RolloutNodes.of(alone.get(i))).step(),
+        batches.step());
+    ConfigGates gates = new ConfigGates(context, scope);
+    NodePlans plans = planner.plan(batches, gates, new Verdicts.Builder(0));
+    for (int i = 0; i < alone.size(); i++) {
+      NodeContext node = alone.get(i);
+      assertEquals(node.facts(), scope.nodes().value(i).facts());
+      assertEquals(
+          NodePlan.of(node, batches.slot(i, node), gates), on(node.name(), plans.all().value(i)));
+    }
+    return alone.size() - plans.individual().size();
+  }
+
+  private static NodePlan on(String node, NodePlan plan) {
+    return new NodePlan(
+        plan.actions(),
+        plan.status(),
+        plan.complete(),
+        plan.published(),
+        plan.started(),
+        plan.verdicts().stream().map(verdict -> verdict.on(node)).toList(),
+        plan.podsWanted(),
+        plan.told(),
+        plan.plain(),
+        plan.changesAt());
+  }
+}

@@ -1,0 +1,188 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.drain.DrainSettings;
+import io.nodewright.engine.drain.PodBuilder;
+import io.nodewright.engine.lifecycle.Attempt;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PodRejection;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.rollout.Strategy;
+import io.nodewright.engine.snapshot.PolicyView;
+import io.nodewright.engine.snapshot.Refusal;
+import io.nodewright.engine.status.Condition;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// The decision, the condition and the event name the same, current cause.
+class WaitReasonsTest {
+  private final TestFleet fleet = new TestFleet().nodes("n1");
+
+  private static Fixtures.NodeWrightBuilder reboot() {
+    return aNodeWright("nw").with(aPackage("a", "1.0.0").interrupt(Interrupt.Type.REBOOT));
+  }
+
+  private void assertReported(Reason reason, String cause) {
+    fleet.settleUntil(() -> HeldNodes.of(fleet.published("nw")).find(reason).isPresent());
+    assertEquals(
+        1,
+        fleet.events("NodesHeld").stream().filter(note -> note.contains(cause)).count(),
+        fleet.events("NodesHeld")::toString);
+    Verdict stored = HeldNodes.of(fleet.settle().published("nw")).find(reason).orElseThrow();
+    assertTrue(
+        fleet.last().verdicts().stream()
+            .anyMatch(
+                wait ->
+                    wait.reason() == reason
+                        && wait.message().equals(stored.message())
+                        && wait.release().equals(stored.release())));
+  }
+
+  private Condition held() {
+    return fleet.condition("nw", "NodesHeld").orElseThrow();
+  }
+
+  private Attempt pod(Attempt.Phase phase, String reason, String message) {
+    return new Attempt("pod", "uid", fleet.now(), phase, false, false, reason, message, List.of());
+  }
+
+  @Test
+  void aStoppedRolloutIsNamedAndItsFailureComesFirst() {
+    Strategy canary = new Strategy.Fixed(1, new Strategy.Thresholds(100, 1, 100));
+    fleet
+        .nodes("n2", "n3")
+        .policy(
+            new PolicyView(
+                "p",
+                new CompartmentSpec(
+                    CompartmentSpec.DEFAULT, LabelSelector.EVERYTHING, new Budget.Count(1), canary),
+                List.of(),
+                true));
+    fleet
+        .nodeWright(reboot().policy("p"))
+        .settle()
+        .failAttempt("n1", "a")
+        .failJob("n1", "a", "BackoffLimitExceeded");
+    assertReported(Reason.ROLLOUT_STOPPED, "deployment-policy reset nw");
+    assertEquals("ROLLOUT_STOPPED", fleet.verdict("n3", ""));
+    fleet.edit("nw", reboot().policy("p").paused()).settle();
+    assertEquals("StageFailed", held().reason());
+  }
+
+  @Test
+  void aPodIsRunningOnlyOnceAContainerIs() {
+    fleet.nodeWright(reboot()).settle().waiting("n1", "a", "ContainerCreating").settle();
+    assertEquals("POD_PENDING", fleet.verdict("n1", "a"));
+    assertEquals(Optional.empty(), fleet.condition("nw", "NodesHeld"));
+    fleet.interruptPod("n1", "a", 0, new Attempt.ContainerState.Running(), "").settle();
+    assertEquals("RUNNING", fleet.verdict("n1", "a"));
+  }
+
+  @Test
+  void aRejectedPodIsReportedUntilOneExists() {
+    fleet.nodeWright(reboot()).settle();
+    PodRejection quota = new PodRejection(fleet.now(), "exceeded quota:\npods");
+    fleet.end("n1", "a", job -> new JobFactsBuilder(job).told(quota.addTo(job.told())).build());
+    assertReported(Reason.POD_REJECTED, "exceeded quota: pods");
+    fleet.wait(Duration.ofMinutes(2)).pass("nw");
+    assertTrue(
+        fleet.taken().stream()
+            .anyMatch(
+                action -> action instanceof Action.NoteOnJob note && note.wantsPodRejection()));
+    fleet.waiting("n1", "a", "ContainerCreating").settle();
+    assertEquals(Optional.empty(), fleet.condition("nw", "NodesHeld"));
+  }
+
+  @Test
+  void aFullNodeIsReportedWithTheKubeletsMessage() {
+    Attempt rejected = pod(Attempt.Phase.FAILED, "OutOfcpu", "requested: 500, used: 4000");
+    fleet.nodeWright(reboot()).settle().end("n1", "a", job -> job.withAttempts(List.of(rejected)));
+    assertReported(Reason.POD_REJECTED, "OutOfcpu: requested: 500");
+  }
+
+  @Test
+  void aRejectedJobIsReportedWithTheApiServersMessage() {
+    fleet
+        .nodeWright(reboot())
+        .refuse(
+            new JobKey("nw", new PackageRef("a", "1.0.0"), Stage.APPLY, "n1"),
+            Refusal.Kind.REJECTED,
+            "exceeded quota");
+    assertReported(Reason.REFUSED, "exceeded quota");
+  }
+
+  @Test
+  void aLeftoverPodIsReportedDuringRolloutAndDeletion() {
+    fleet
+        .nodeWright(reboot())
+        .settle()
+        .end("n1", "a", job -> JobFacts.lost(job.key(), "", pod(Attempt.Phase.RUNNING, "", "")));
+    assertReported(Reason.LEFTOVER_POD, "delete Pod pod");
+    fleet.delete("nw").pass("nw");
+    assertEquals("LeftoverPod", fleet.condition("nw", "DeletionBlocked").orElseThrow().reason());
+    assertEquals(1, fleet.events("Finalize").size());
+    assertEquals(List.of(), fleet.settle().deletionsEnd().settle().cordoned());
+  }
+
+  @Test
+  void aPodIsStuckAMinuteAfterItsGracePeriod() {
+    fleet.pods().add(PodBuilder.aPod("web").deletedAt(Fixtures.START, "example.com/hold"));
+    assertEquals("DRAINING", fleet.nodeWright(reboot()).settle().verdict("n1", "a"));
+    fleet.wait(Duration.ofMinutes(1));
+    assertReported(Reason.POD_STUCK_TERMINATING, "example.com/hold");
+  }
+
+  @Test
+  void aTimedOutDrainStopsBlamingADeletedBudget() {
+    fleet.pods().add(PodBuilder.aPod("web")).guardedBy("web", "needs 1 healthy");
+    fleet
+        .nodeWright(
+            reboot()
+                .draining(
+                    new DrainSettings(
+                        false, true, true, true, Duration.ofSeconds(10), Duration.ZERO)))
+        .settle()
+        .wait(Duration.ofSeconds(10));
+    assertReported(Reason.DRAIN_TIMED_OUT, "needs 1 healthy");
+    fleet.pods().unguarded("web");
+    fleet.wait(Duration.ofSeconds(30)).settle();
+    assertEquals(List.of("evict web 0s", "check web"), fleet.pods().calls());
+    assertTrue(
+        fleet.published("nw").conditions().stream()
+            .noneMatch(each -> each.message().contains("healthy")));
+  }
+
+  @Test
+  void theConditionIsStableWhileEvictionsAreRetried() {
+    fleet.pods().add(PodBuilder.aPod("web")).guardedBy("web", "needs 1 healthy");
+    fleet.nodeWright(reboot());
+    assertReported(Reason.DRAIN_BLOCKED, "needs 1 healthy");
+    assertEquals(List.of(), fleet.wait(Duration.ofMinutes(1)).pass("nw").own());
+    assertEquals(List.of(), fleet.busy("n1", "nw").pass("nw").own());
+  }
+
+  @Test
+  void aHoldMentionsTheCordonAndKeepsItsStartTime() {
+    fleet.nodeWright(reboot()).settleUntilCordoned().edit("nw", reboot().disabled());
+    assertReported(Reason.DISABLED, "stays cordoned");
+    Condition before = held();
+    fleet.wait(Duration.ofHours(1)).settle();
+    assertEquals(before, held());
+  }
+}
