@@ -21,7 +21,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 
-/// One run of the agent, from its arguments to its exit code (06 §5, §12).
+/// One run of the agent, from its arguments to its exit code.
 ///
 /// @param stop whether the agent was asked to stop
 public record Agent(Container container, InstantSource clock, StopSignal stop) {

@@ -28,7 +28,7 @@ public final class AgentMain {
     OutputStream err = new FileOutputStream(FileDescriptor.err);
     Messages stderr = new Messages(err, InstantSource.system(), Container.real().terminationLog());
     // SIGTERM and SIGINT start Java's shutdown, which waits for this thread; it in turn waits for
-    // the running step (06 §13).
+    // the running step.
     Thread onShutdown =
         Thread.ofPlatform()
             .name("stop-signal")
@@ -52,7 +52,7 @@ public final class AgentMain {
   }
 
   /// The process's environment as it was given. Java's own view decodes it by the locale, and a
-  /// container's locale may be anything (A102); Kubernetes writes UTF-8.
+  /// container's locale may be anything; Kubernetes writes UTF-8.
   private static Map<String, String> environment() {
     byte[] bytes;
     try {

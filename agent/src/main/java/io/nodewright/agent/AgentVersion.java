@@ -3,7 +3,7 @@ package io.nodewright.agent;
 import org.jspecify.annotations.Nullable;
 
 /// The version of this build: from the jar's manifest, else the commit id the build was told, else
-/// `unknown` (06 §2).
+/// `unknown`.
 final class AgentVersion {
 
   private AgentVersion() {}

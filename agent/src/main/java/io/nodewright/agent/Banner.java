@@ -5,9 +5,9 @@ import io.nodewright.agent.settings.AgentSettings;
 import io.nodewright.agent.settings.ResourceId;
 import java.util.List;
 
-/// The twenty lines on stdout before anything is touched; other programs read them (06 §4). The
-/// last three paths come from the resource id, so they are wrong for a package whose name differs
-/// from its key; kept as it is.
+/// The twenty lines on stdout before anything is touched; other programs read them. The last three
+/// paths come from the resource id, so they are wrong for a package whose name differs from its
+/// key; kept as it is.
 final class Banner {
 
   private static final String DASHES = "-".repeat(20);

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 
 /// Files of the container the agent runs in. Fixed in reality; tests give their own.
 ///
-/// @param hostMount where the host's `/` is mounted when no argument says so (06 §2)
-/// @param resolvConf copied to the host when `COPY_RESOLV` says so (06 §10)
-/// @param nodeFiles laid over a COPY that the agent fills (06 §10)
-/// @param terminationLog gets the cause of a failure (06 §4)
+/// @param hostMount where the host's `/` is mounted when no argument says so
+/// @param resolvConf copied to the host when `COPY_RESOLV` says so
+/// @param nodeFiles laid over a COPY that the agent fills
+/// @param terminationLog gets the cause of a failure
 public record Container(String hostMount, Path resolvConf, Path nodeFiles, Path terminationLog) {
 
   /// Where they are in the agent's image.

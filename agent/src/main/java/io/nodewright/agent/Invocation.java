@@ -4,20 +4,20 @@ import io.nodewright.agent.config.Mode;
 import java.util.List;
 import java.util.Optional;
 
-/// What the command line asks for (06 §2).
+/// What the command line asks for.
 public sealed interface Invocation {
 
   /// Print the version.
   record Version() implements Invocation {}
 
-  /// Look a package over (06 §17).
+  /// Look a package over.
   ///
   /// @param path its config.json, or the directory that holds it
   /// @param strict whether warnings count as errors
   /// @param json whether a program reads the answer
   record Validate(String path, boolean strict, boolean json) implements Invocation {}
 
-  /// A mode of a newer operator: not an error (A6).
+  /// A mode of a newer operator: not an error.
   record UnknownMode(String word) implements Invocation {}
 
   /// Wrong arguments.
@@ -41,7 +41,7 @@ public sealed interface Invocation {
         agent --version
         agent validate PATH [--strict] [--json]""";
 
-  /// Reads the arguments. The count is looked at first, then the mode, then the paths (06 §2).
+  /// Reads the arguments. The count is looked at first, then the mode, then the paths.
   ///
   /// @param hostMount ROOT when it is left out
   static Invocation parse(List<String> arguments, String hostMount) {

@@ -34,7 +34,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /// What a run does once its arguments and settings are good: prepare the host, read the manifest,
-/// hand over to the steps (06 §5 points 5 to 8).
+/// hand over to the steps.
 record Phases(
     Agent agent,
     Invocation.Run run,
@@ -81,7 +81,7 @@ record Phases(
       if (!run.shortForm()) {
         throw e;
       }
-      // Most likely the long form with DATA forgotten (06 B6).
+      // Most likely the long form with DATA forgotten.
       throw AgentFailure.of(e.text() + " (three arguments mean COPY and DATA)");
     }
   }
@@ -107,7 +107,7 @@ record Phases(
     return result.config();
   }
 
-  /// Real packages differ from their resource, so this is no error (06 §7.3).
+  /// Real packages differ from their resource, so this is no error.
   private void tellDifferences(PackageConfig config) {
     ResourceId id = settings.resourceId();
     if (!config.name().equals(id.packageKey()) || !config.version().equals(id.version())) {

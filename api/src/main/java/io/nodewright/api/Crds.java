@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// The CustomResourceDefinitions as they are installed (01 §1).
+/// The CustomResourceDefinitions as they are installed.
 public final class Crds {
 
   private static final List<String> NAMES = List.of("deploymentpolicies", "nodewrights");

@@ -1,7 +1,7 @@
 package io.nodewright.api;
 
-/// The register of keys on objects (01 §8). Nobody else spells the prefix, and a key that is not
-/// here is neither written nor read.
+/// The register of keys on objects. Nobody else spells the prefix, and a key that is not here is
+/// neither written nor read.
 public final class Keys {
 
   /// API group of NodeWright and DeploymentPolicy.
@@ -13,7 +13,7 @@ public final class Keys {
   /// `apiVersion` of our kinds.
   public static final String GROUP_VERSION = GROUP + "/" + API_VERSION;
 
-  /// API group of the older kinds (01 §7).
+  /// API group of the older kinds.
   public static final String LEGACY_GROUP = "skyhook.nvidia.com";
 
   /// Before every key of ours.
@@ -22,7 +22,7 @@ public final class Keys {
   /// Before every key of the older group.
   public static final String LEGACY_PREFIX = LEGACY_GROUP + "/";
 
-  // On NodeWrights (01 §8.1).
+  // On NodeWrights.
 
   /// Annotation: stop here; only [#TRUE] switches it on.
   public static final String PAUSE = PREFIX + "pause";
@@ -48,13 +48,13 @@ public final class Keys {
   /// Annotation: when the adopted legacy state was removed.
   public static final String LEGACY_PRUNED_AT = PREFIX + "legacy-pruned-at";
 
-  /// Finalizer of a NodeWright (01 §1).
+  /// Finalizer of a NodeWright.
   public static final String FINALIZER = PREFIX + "nodewright";
 
   /// Finalizer that an older operator left on its own kind; only ever stripped.
   public static final String LEGACY_FINALIZER = LEGACY_PREFIX + "skyhook";
 
-  // On Nodes (01 §8.2).
+  // On Nodes.
 
   /// Annotation: a cordon that stays after the runtime-required taint; presence counts.
   public static final String RUNTIME_REQUIRED_CORDON = PREFIX + "runtimeRequiredCordon";
@@ -76,7 +76,7 @@ public final class Keys {
   static final String DRAIN_BLOCKED = PREFIX + "drainBlocked_";
   static final String REBOOTED = PREFIX + "rebooted_";
 
-  // On Jobs, Pods, ConfigMaps and what the chart installs (01 §8.4).
+  // On Jobs, Pods, ConfigMaps and what the chart installs.
 
   /// Label of Jobs, Pods and package ConfigMaps, and annotation of ConfigMaps: the NodeWright.
   public static final String NAME = PREFIX + "name";
@@ -102,7 +102,7 @@ public final class Keys {
   /// Annotation of Jobs: where they come from.
   public static final String RESOURCE_ID = PREFIX + "resource-id";
 
-  /// Annotation of Jobs: the processed marker (03 §4); its value is [#TRUE].
+  /// Annotation of Jobs: the processed marker; its value is [#TRUE].
   public static final String STATE_RECORDED = PREFIX + "state-recorded";
 
   /// Annotation of interrupt Jobs: unique names of the packages that it satisfies.
@@ -169,7 +169,7 @@ public final class Keys {
 
   private Keys() {}
 
-  /// Annotation of a Node: what is recorded of each package, the source of truth (02 §2.1).
+  /// Annotation of a Node: what is recorded of each package, the source of truth.
   public static String nodeState(String nodeWright) {
     return NODE_STATE + nodeWright;
   }

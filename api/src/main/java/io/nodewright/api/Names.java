@@ -11,8 +11,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/// Names of the objects we create, and label values (03 §2, §3). A name is the claim by which two
-/// passes find that they mean the same object.
+/// Names of the objects we create, and label values. A name is the claim by which two passes find
+/// that they mean the same object.
 public final class Names {
 
   /// Volume of the host's root in every Pod of ours.
@@ -24,15 +24,14 @@ public final class Names {
 
   private Names() {}
 
-  /// `N(max, parts…)` of 03 §2: the parts joined, cut, and made distinct by a hash that is always
-  /// there.
+  /// The parts joined, cut, and made distinct by a hash that is always there.
   public static String hashed(int max, String... parts) {
     String joined = onlyHyphens(String.join("-", parts));
     String kept = joined.substring(0, Math.min(joined.length(), max - HASH_DIGITS - 1));
     return (kept + "-" + hash(joined)).toLowerCase(Locale.ROOT);
   }
 
-  /// `T(s)` of 03 §3: a text as a label value.
+  /// A text as a label value.
   public static String labelValue(String text) {
     String replaced = text.replace('+', '-');
     return replaced.length() > LABEL_MAX ? hashed(LABEL_MAX, replaced) : replaced;
@@ -86,7 +85,7 @@ public final class Names {
     return ResourceId.of(nodeWright, uid, generation);
   }
 
-  /// Value of `SKYHOOK_RESOURCE_ID` (03 §8.3).
+  /// Value of `SKYHOOK_RESOURCE_ID`.
   public static String packageResourceId(
       String nodeWright, String uid, long generation, PackageRef ref) {
     return ResourceId.ofPackage(nodeWright, uid, generation, ref);

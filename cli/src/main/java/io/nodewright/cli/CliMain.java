@@ -39,7 +39,7 @@ public final class CliMain {
                     new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8)));
     String called = System.getProperty(NAME, PLUGIN);
     if (called.equals(LEGACY)) {
-      console.say("kubectl skyhook is deprecated, use kubectl nodewright instead"); // CD2
+      console.say("kubectl skyhook is deprecated, use kubectl nodewright instead");
     }
     List<String> words = List.of(arguments);
     if (PlainVersion.asked(words)) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A share in a node's cordon that no NodeWright will ever give back, because there is none of that
-/// name (04 §4.4). It is told and left alone: only people know what it was for.
+/// name. It is told and left alone: only people know what it was for.
 ///
 /// @param node which node
 /// @param nodeWright the name in its annotation

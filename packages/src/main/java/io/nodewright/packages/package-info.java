@@ -3,7 +3,6 @@
 /// and a [trial][io.nodewright.packages.trial] on this computer, an
 /// [image][io.nodewright.packages.image], and a [comparison][io.nodewright.packages.compare] of two
 /// versions. The commands that show all this are in the plugin, `kubectl nodewright package …`.
-/// What a package is, contract 06 says.
 @NullMarked
 package io.nodewright.packages;
 

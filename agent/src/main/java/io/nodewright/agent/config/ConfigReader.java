@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Reads the text of a config.json: version first, then that version's schema, then migration to
-/// the newest, then the rules over the document (06 §7.1, §7.3).
+/// the newest, then the rules over the document.
 public final class ConfigReader {
 
   private ConfigReader() {}
@@ -26,10 +26,10 @@ public final class ConfigReader {
     }
   }
 
-  /// The config of that text, checked. Of a key that stands twice the last one counts (06 B44).
+  /// The config of that text, checked. Of a key that stands twice the last one counts.
   ///
   /// @param files tells which step files exist
-  /// @throws AgentFailure with every error of the first check that fails (06 B15 to B34)
+  /// @throws AgentFailure with every error of the first check that fails
   public static Result read(byte[] text, StepFiles files) throws AgentFailure {
     return switch (examine(text, files)) {
       case Examined.Fit(var config, var warnings, var doubledKeys, _) -> {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The rules over a document that fits its schema, in the contract's order (06 §7.3).
+/// The rules over a document that fits its schema.
 final class ConfigRules {
 
   private static final List<Mode> WORK =

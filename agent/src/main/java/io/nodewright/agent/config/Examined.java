@@ -8,7 +8,7 @@ public sealed interface Examined {
   /// Everything that was found, in the order in which it was found.
   List<Finding> findings();
 
-  /// JSON pointers of keys that stand twice in one object; the last one counted (06 B44).
+  /// JSON pointers of keys that stand twice in one object; the last one counted.
   List<String> doubledKeys();
 
   /// The files that it names, as far as that can be known.

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the fields of one object of the manifest. What does not fit becomes a finding and an empty
-/// value, so that one pass reports every error (A26); a config with errors is never used.
+/// value, so that one pass reports every error; a config with errors is never used.
 record FieldReader(Json.Obj object, String pointer, Findings findings) {
 
-  /// Finds required fields that are missing, and warns of unknown ones (06 B19, B22, B45).
+  /// Finds required fields that are missing, and warns of unknown ones.
   void expectFields(List<String> required, List<String> optional) {
     for (String name : required) {
       if (!object.fields().containsKey(name)) {
@@ -88,7 +88,7 @@ record FieldReader(Json.Obj object, String pointer, Findings findings) {
               (key, item) -> {
                 map.put(key, text(item, JsonPointer.field(at, key)));
                 if (key.isEmpty() || key.indexOf('=') >= 0 || key.indexOf('\0') >= 0) {
-                  // It would set another variable than it says, a reserved one too (A19).
+                  // It would set another variable than it says, a reserved one too.
                   findings.error(
                       FindingCode.VARIABLE_NAME,
                       at,
@@ -129,7 +129,7 @@ record FieldReader(Json.Obj object, String pointer, Findings findings) {
     return text;
   }
 
-  /// `0.0` and `1e2` are integers too (06 B23).
+  /// `0.0` and `1e2` are integers too.
   private long integer(Json value, String at) {
     if (value instanceof Json.Num(String literal)) {
       try {

@@ -1,6 +1,6 @@
 package io.nodewright.agent.config;
 
-/// Relative names that a manifest gives (06 §6.1, §10).
+/// Relative names that a manifest gives.
 public final class LocalPath {
 
   private LocalPath() {}

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What one run of the agent does (06 §5).
+/// What one run of the agent does.
 public enum Mode {
   UNINSTALL("uninstall"),
   UNINSTALL_CHECK("uninstall-check"),
@@ -39,7 +39,7 @@ public enum Mode {
     return Optional.empty();
   }
 
-  /// All eleven words, in the contract's order, for messages.
+  /// All eleven words, for messages.
   public static String words() {
     List<String> words = new ArrayList<>();
     for (Mode mode : values()) {
@@ -48,7 +48,7 @@ public enum Mode {
     return String.join(", ", words);
   }
 
-  /// Whether its steps only look: every step runs, none leaves a marker (06 §8.1).
+  /// Whether its steps only look: every step runs, none leaves a marker.
   public boolean checks() {
     return switch (this) {
       case UNINSTALL_CHECK, UPGRADE_CHECK, APPLY_CHECK, CONFIG_CHECK, POST_INTERRUPT_CHECK -> true;
@@ -56,7 +56,7 @@ public enum Mode {
     };
   }
 
-  /// The check mode that a work mode with steps must have, empty for the others (06 §7.3 rule 4).
+  /// The check mode that a work mode with steps must have, empty for the others.
   public Optional<Mode> check() {
     return switch (this) {
       case UNINSTALL -> Optional.of(UNINSTALL_CHECK);
@@ -69,19 +69,18 @@ public enum Mode {
     };
   }
 
-  /// Whether the package is being taken off: its config files and `root_dir` do not matter then (06
-  /// §5 point 9).
+  /// Whether the package is being taken off: its config files and `root_dir` do not matter then.
   public boolean uninstalls() {
     return this == UNINSTALL || this == UNINSTALL_CHECK;
   }
 
-  /// Whether steps are told the previous and the current version (06 §9).
+  /// Whether steps are told the previous and the current version.
   public boolean upgrades() {
     return this == UPGRADE || this == UPGRADE_CHECK;
   }
 
-  /// Whether a step that does not look after itself is skipped once its marker exists (06 §8.1,
-  /// last two rows).
+  /// Whether a step that does not look after itself is skipped once its marker exists (last two
+  /// rows).
   public boolean skipsDoneSteps() {
     return this == APPLY || this == POST_INTERRUPT;
   }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The files that a document of the newest schema names, as far as it can be read: one that fits no
-/// schema may still name files to look at (06 §17).
+/// schema may still name files to look at.
 ///
 /// @param steps paths of steps, in the order of the modes
 /// @param expected `expected_config_files`

@@ -6,11 +6,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// A valid `config.json` (06 §7.2).
+/// A valid `config.json`.
 ///
-/// @param name PKG of the contract; a single path component, may differ from the key in the
-///   resource
-/// @param version VER of the contract
+/// @param name a single path component, may differ from the key in the resource
+/// @param version the package's version
 /// @param expectedConfigFiles relative names below `configmaps`
 /// @param modes the steps of each mode in file order; a mode without steps is absent
 public record PackageConfig(

@@ -2,8 +2,7 @@ package io.nodewright.agent.config;
 
 import java.util.List;
 
-/// Lists as Python prints them: the step header and the legacy marker names are made of these (06
-/// §4, §8.2).
+/// Lists as Python prints them: the step header and the legacy marker names are made of these.
 public final class PythonNotation {
 
   private PythonNotation() {}

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Schema `v1` of config.json, the newest (06 §7.2).
+/// Schema `v1` of config.json, the newest.
 final class SchemaV1 {
 
   private static final List<String> REQUIRED =

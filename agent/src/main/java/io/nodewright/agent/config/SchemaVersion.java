@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
-/// One version of the manifest's schema, as data: its check and the way to the next version (06
-/// §7.1). A second version is one more entry of the list and a reader of its own.
+/// One version of the manifest's schema, as data: its check and the way to the next version. A
+/// second version is one more entry of the list and a reader of its own.
 ///
 /// @param name the value of `schema_version`
 /// @param check finds what does not fit

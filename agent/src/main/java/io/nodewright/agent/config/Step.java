@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// One program of a package and how to run it (06 §7.2).
+/// One program of a package and how to run it.
 ///
 /// @param name a label only; may repeat
 /// @param path below `skyhook_dir`

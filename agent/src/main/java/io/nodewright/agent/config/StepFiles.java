@@ -2,7 +2,7 @@ package io.nodewright.agent.config;
 
 import java.io.IOException;
 
-/// Which step files a package brings; the rules ask it (06 §7.3 rule 6).
+/// Which step files a package brings; the rules ask it.
 @FunctionalInterface
 public interface StepFiles {
 

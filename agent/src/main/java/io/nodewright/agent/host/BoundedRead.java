@@ -14,8 +14,7 @@ public final class BoundedRead {
 
   private BoundedRead() {}
 
-  /// The file's bytes; of a file beyond what counts as JSON (06 B58) only so many that its reader
-  /// sees that.
+  /// The file's bytes; of a file beyond what counts as JSON only so many that its reader sees that.
   ///
   /// @throws IOException when it is not there, cannot be read, or is a link or not a regular file
   public static byte[] of(Path file) throws IOException {

@@ -13,7 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/// COPY of the contract: the package's files on the host (06 §10).
+/// The package's files on the host.
 ///
 /// @param root the host
 /// @param hostPath COPY
@@ -23,8 +23,7 @@ public record CopyDirectory(HostRoot root, String hostPath) {
   ///
   /// @param data the package data directory in the container
   /// @param nodeFiles laid on top when it exists
-  /// @throws AgentFailure when COPY is no directory, or there is nothing to fill it from (06 B10,
-  ///   B11)
+  /// @throws AgentFailure when COPY is no directory, or there is nothing to fill it from
   public void prepare(Path data, Path nodeFiles) throws AgentFailure {
     if (exists()) {
       return;
@@ -44,8 +43,7 @@ public record CopyDirectory(HostRoot root, String hostPath) {
     }
   }
 
-  /// Uses COPY as it is, or creates it empty: an interrupt needs no more than a working directory
-  /// (A62).
+  /// Uses COPY as it is, or creates it empty: an interrupt needs no more than a working directory.
   ///
   /// @throws AgentFailure when COPY is no directory or cannot be made
   public void prepareEmpty() throws AgentFailure {

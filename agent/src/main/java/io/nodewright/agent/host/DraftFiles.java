@@ -34,7 +34,7 @@ public record DraftFiles(String owner) {
   }
 
   /// Makes a directory that has its permissions from its first moment on: a run that is killed in
-  /// between would leave others, and a directory that exists keeps what it has (06 §10).
+  /// between would leave others, and a directory that exists keeps what it has.
   void newDirectory(Path target, Set<PosixFilePermission> permissions) throws IOException {
     Path fresh = beside(target);
     try {

@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The config files that a package cannot run without (06 §10).
+/// The config files that a package cannot run without.
 public final class ExpectedFiles {
 
   private ExpectedFiles() {}
 
   /// Each name must be local and, below `<copy>/configmaps`, a regular file, links followed.
   ///
-  /// @throws AgentFailure with every problem in one message (06 B43)
+  /// @throws AgentFailure with every problem in one message
   public static void require(HostRoot root, String copy, List<String> names) throws AgentFailure {
     List<String> problems = new ArrayList<>();
     List<String> missing = new ArrayList<>();

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// A directory of the agent's own on the host: the state or the logs. Links above it are followed
 /// as the host would; nothing below it is written or believed through a symbolic link or a file
 /// that is not regular. Files get mode 0600, new directories 0755; a file is written whole,
-/// flushed, then renamed into place (06 §5.1).
+/// flushed, then renamed into place.
 ///
 /// Paths are relative to the directory, with `/`; empty components do not count.
 public final class GuardedTree {

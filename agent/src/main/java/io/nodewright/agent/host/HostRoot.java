@@ -12,10 +12,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// ROOT of the contract: the directory where the host's `/` is mounted. Turns host paths into paths
-/// of the container by walking them component by component, the way the host's kernel would after
-/// changing root: an absolute link begins again at ROOT, and `..` never climbs above it (06 §10,
-/// §18).
+/// The directory where the host's `/` is mounted. Turns host paths into paths of the container by
+/// walking them component by component, the way the host's kernel would after changing root: an
+/// absolute link begins again at ROOT, and `..` never climbs above it.
 ///
 /// What a lookup found can be changed by another process before it is used; packages run as root
 /// beside the agent, so this keeps their links from leading the agent out of the host, not a
@@ -41,7 +40,7 @@ public final class HostRoot {
     return root.getNameCount() == 0;
   }
 
-  /// Whether ROOT is there (06 B9).
+  /// Whether ROOT is there.
   public boolean isDirectory() {
     return Files.isDirectory(root);
   }

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Lays a package's `root_dir` over the host (06 §10): files replaced, others untouched, nothing
-/// ever deleted. The source is read whole before anything is written, so a tree that cannot be
-/// copied changes nothing.
+/// Lays a package's `root_dir` over the host: files replaced, others untouched, nothing ever
+/// deleted. The source is read whole before anything is written, so a tree that cannot be copied
+/// changes nothing.
 public final class Overlay {
 
   private final HostRoot root;
@@ -110,7 +110,7 @@ public final class Overlay {
       return;
     }
     if (isDirectory) {
-      return; // keeps its own mode (A63)
+      return; // keeps its own mode
     }
     if (exists) {
       throw new IOException("\"" + root.hostPath(target) + "\" is not a directory");

@@ -8,13 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/// The container's `resolv.conf` over the host's, for packages that download something (06 §10,
-/// `COPY_RESOLV`).
+/// The container's `resolv.conf` over the host's, for packages that download something
+/// (`COPY_RESOLV`).
 public final class ResolvConf {
 
   private ResolvConf() {}
 
-  /// Copies bytes and permission bits. A link on the host is followed inside ROOT (A68).
+  /// Copies bytes and permission bits. A link on the host is followed inside ROOT.
   ///
   /// @param source `/etc/resolv.conf` of the container
   /// @param drafts those of the package that runs

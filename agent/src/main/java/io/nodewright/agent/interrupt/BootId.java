@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 
-/// What the host's kernel calls its present boot; another id proves a reboot (06 §11.1).
+/// What the host's kernel calls its present boot; another id proves a reboot.
 final class BootId {
 
   private static final String FILE = "/proc/sys/kernel/random/boot_id";
@@ -18,7 +18,7 @@ final class BootId {
 
   /// The id of the running boot.
   ///
-  /// @throws AgentFailure when it cannot be read or is empty; no reboot could be proven then (B52)
+  /// @throws AgentFailure when it cannot be read or is empty; no reboot could be proven then
   static String of(HostRoot root) throws AgentFailure {
     String id;
     try {

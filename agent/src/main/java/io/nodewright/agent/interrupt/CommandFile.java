@@ -14,7 +14,7 @@ import java.util.Optional;
 /// @param file what that name leads to, inside the host root
 record CommandFile(String hostPath, Path file) {
 
-  /// Looks a bare name up along `PATH`, below ROOT only (06 §11).
+  /// Looks a bare name up along `PATH`, below ROOT only.
   ///
   /// @param searchPath the value of `PATH`; relative and empty entries do not count
   static Optional<CommandFile> find(HostRoot root, String name, String searchPath) {

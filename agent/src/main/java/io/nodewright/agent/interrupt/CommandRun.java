@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Runs commands of one interrupt on the host: root changed to it, working directory COPY, the
-/// container's environment and no variables of steps (06 §11).
+/// container's environment and no variables of steps.
 ///
 /// @param type the interrupt's wire type, for messages
 record CommandRun(String type, StepContext context, Messages messages) {
@@ -51,8 +51,7 @@ record CommandRun(String type, StepContext context, Messages messages) {
         : place.prefix() + context.root().hostPath(found.file());
   }
 
-  /// Why a command that did not do what it should ends the run; names command, unit, code and log
-  /// (06 §12).
+  /// Why a command that did not do what it should ends the run; names command, unit, code and log.
   AgentFailure failure(HostCommand command, StepOutcome outcome, StepLog log) {
     List<Detail> details = new ArrayList<>();
     details.add(Detail.of("stage", STAGE));

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/// What is asked for, decoded from DATA (06 §11).
+/// What is asked for, decoded from DATA.
 public sealed interface InterruptRequest {
 
   /// Reboot the host.
@@ -41,7 +41,7 @@ public sealed interface InterruptRequest {
     };
   }
 
-  /// The commands to run on the host, in order (06 §11).
+  /// The commands to run on the host, in order.
   default List<HostCommand> commands() {
     return switch (this) {
       case NodeRestart _ -> List.of(HostCommand.of("reboot"));
@@ -58,7 +58,7 @@ public sealed interface InterruptRequest {
 
   /// Decodes DATA; keys other than `type` and `services` are ignored.
   ///
-  /// @throws AgentFailure saying what is wrong with it (06 B46 to B49)
+  /// @throws AgentFailure saying what is wrong with it
   static InterruptRequest parse(String data) throws AgentFailure {
     if (!(decode(data) instanceof Json.Obj object)
         || !(object.fields().get("type") instanceof Json.Text(String type))) {

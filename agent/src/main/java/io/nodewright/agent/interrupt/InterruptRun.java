@@ -13,8 +13,8 @@ import io.nodewright.agent.step.StepOutcome;
 import java.io.IOException;
 import java.util.List;
 
-/// Does what an interrupt asks for, once per resource id (06 §11): a command that has its marker is
-/// not run again, a run that was cut off goes on at the first command without one.
+/// Does what an interrupt asks for, once per resource id: a command that has its marker is not run
+/// again, a run that was cut off goes on at the first command without one.
 public record InterruptRun(
     InterruptRequest request,
     InterruptMarkers markers,
@@ -80,7 +80,7 @@ public record InterruptRun(
     return first;
   }
 
-  /// The marker is written right after the command succeeded, never before (A81).
+  /// The marker is written right after the command succeeded, never before.
   private void runOne(int n, HostCommand command, CommandRun commands, StepLog log)
       throws AgentFailure {
     refuseAfterStopSignal(stop, command);

@@ -12,10 +12,10 @@ import io.nodewright.agent.report.Messages;
 import io.nodewright.agent.step.StepOutcome;
 import java.time.Duration;
 
-/// One reboot of the host (06 §11.1). The pending marker with the id of the present boot is on the
-/// disk before the host is asked to go down, and stays there until another boot id proves that it
-/// did. So whichever of the two comes first, the end of the request or the end of the agent, the
-/// next run knows: a new id is a reboot done, the same id one to be asked for again.
+/// One reboot of the host. The pending marker with the id of the present boot is on the disk before
+/// the host is asked to go down, and stays there until another boot id proves that it did. So
+/// whichever of the two comes first, the end of the request or the end of the agent, the next run
+/// knows: a new id is a reboot done, the same id one to be asked for again.
 record Reboot(
     InterruptMarkers markers,
     CommandRun commands,

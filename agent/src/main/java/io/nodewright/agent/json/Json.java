@@ -8,7 +8,7 @@ import java.util.Map;
 /// One JSON value.
 public sealed interface Json {
 
-  /// An object; the fields keep the order of the text, a doubled key its last value (06 B44).
+  /// An object; the fields keep the order of the text, a doubled key its last value.
   record Obj(Map<String, Json> fields) implements Json {
     public Obj {
       fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));

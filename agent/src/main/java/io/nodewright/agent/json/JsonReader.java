@@ -19,7 +19,7 @@ import tools.jackson.core.json.JsonFactory;
 /// Reads one JSON text into a tree, strictly.
 public final class JsonReader {
 
-  /// The largest text taken (06 B58).
+  /// The largest text taken.
   public static final int MAX_BYTES = 1 << 20;
 
   private static final int MAX_DEPTH = 64;
@@ -33,7 +33,7 @@ public final class JsonReader {
 
   /// The whole text as one value.
   ///
-  /// @throws JsonFault when it is not JSON, too large or nested too deeply (06 B15, B58)
+  /// @throws JsonFault when it is not JSON, too large or nested too deeply
   public static JsonDocument read(byte[] bytes) throws JsonFault {
     if (bytes.length > MAX_BYTES) {
       throw new JsonFault("too large");

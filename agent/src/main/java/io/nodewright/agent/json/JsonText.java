@@ -6,8 +6,7 @@ public final class JsonText {
   private JsonText() {}
 
   /// A quoted string. Escaped are quote, backslash, control characters and, since the fingerprints
-  /// of contract 06 §8.2 are taken over this form, `<`, `>`, `&`, U+2028 and U+2029; other
-  /// non-ASCII stays.
+  /// are taken over this form, `<`, `>`, `&`, U+2028 and U+2029; other non-ASCII stays.
   public static String quote(String text) {
     StringBuilder json = new StringBuilder(text.length() + 2).append('"');
     for (int i = 0; i < text.length(); i++) {

@@ -11,7 +11,7 @@ public final class Capabilities {
 
   private Capabilities() {}
 
-  /// Whether the process may change root (06 B13). False when the kernel does not say.
+  /// Whether the process may change root. False when the kernel does not say.
   public static boolean mayChangeRoot() {
     try {
       for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {

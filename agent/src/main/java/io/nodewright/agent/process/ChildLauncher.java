@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Starts a command in a changed root, with the given working directory, its own process group,
-/// umask 022, default signals, empty stdin and no descriptor but the three (06 §6.1).
+/// umask 022, default signals, empty stdin and no descriptor but the three.
 ///
 /// Root, working directory and umask belong to a thread once it has left the process's common ones
 /// (`unshare(CLONE_FS)`). So a thread of its own leaves them, changes root and spawns; every other

@@ -1,6 +1,6 @@
 package io.nodewright.agent.process;
 
-/// How a child ended; the two are never mixed up (06 §6.2, §18).
+/// How a child ended; the two are never mixed up.
 public sealed interface Ending {
 
   /// By itself.

@@ -12,7 +12,7 @@ public record Followed(Ending ending, Capture capture) {
     /// Taken to its end.
     record Whole() implements Capture {}
 
-    /// A process that the child left behind still holds it; capturing stopped (06 §6.2).
+    /// A process that the child left behind still holds it; capturing stopped.
     record HeldOpen() implements Capture {}
 
     /// It could not be passed on; the child ran on regardless.

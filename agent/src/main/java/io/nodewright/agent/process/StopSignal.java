@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Whether the agent was asked to stop. It never stops a step: it is looked at before the next one
-/// (06 §13).
+/// Whether the agent was asked to stop. It never stops a step: it is looked at before the next one.
 public final class StopSignal {
 
   private final CountDownLatch raised = new CountDownLatch(1);

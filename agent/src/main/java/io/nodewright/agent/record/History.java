@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The versions of one package that were on this host, newest first: `history/<PKG>.json` (06 §9).
+/// The versions of one package that were on this host, newest first: `history/<PKG>.json`.
 public final class History {
 
   /// What is recorded when a package was taken off.
@@ -49,7 +49,7 @@ public final class History {
 
   /// Removes what an earlier run, killed while it wrote, left beside the ledger.
   ///
-  /// @throws AgentFailure when a link or a file is in the directory's place (06 B54)
+  /// @throws AgentFailure when a link or a file is in the directory's place
   public void sweep() throws AgentFailure {
     try {
       state.sweep("history");
@@ -59,9 +59,9 @@ public final class History {
   }
 
   /// The version that is on the host: `unknown` without a ledger, `uninstalled` after an uninstall.
-  /// Creates nothing (A71).
+  /// Creates nothing.
   ///
-  /// @throws AgentFailure when something else is in the ledger's place (06 B53)
+  /// @throws AgentFailure when something else is in the ledger's place
   public String currentVersion() throws AgentFailure {
     String version = ledger().currentVersion();
     return version.isEmpty() ? UNKNOWN : version;
@@ -98,7 +98,7 @@ public final class History {
     }
   }
 
-  /// A damaged ledger is kept for people and counts as absent (06 B53, A75).
+  /// A damaged ledger is kept for people and counts as absent.
   private Ledger setAside() throws IOException {
     String name = file.substring(file.indexOf('/') + 1) + ".backup";
     state.rename(file, name);

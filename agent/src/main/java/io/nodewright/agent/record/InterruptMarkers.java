@@ -10,9 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/// What one interrupt has done on this host, in `interrupts/flags/<RID>` (06 §11): a `.complete`
-/// marker for each command that succeeded, and for a reboot a `.pending` one that holds the id of
-/// the boot it was asked in. A new resource id begins anew; markers of old ones stay.
+/// What one interrupt has done on this host, in `interrupts/flags/<RID>`: a `.complete` marker for
+/// each command that succeeded, and for a reboot a `.pending` one that holds the id of the boot it
+/// was asked in. A new resource id begins anew; markers of old ones stay.
 ///
 /// @param resourceId RID, one path component
 /// @param type the wire type
@@ -30,13 +30,13 @@ public record InterruptMarkers(
     /// One was asked for, or was about to be, in the boot of that id.
     record Since(String bootId) implements Pending {}
 
-    /// The marker says nothing (A92).
+    /// The marker says nothing.
     record Unreadable() implements Pending {}
   }
 
   /// Removes what an earlier run, killed while it wrote, left here.
   ///
-  /// @throws AgentFailure when a link or a file is in a directory's place (06 B54)
+  /// @throws AgentFailure when a link or a file is in a directory's place
   public void sweep() throws AgentFailure {
     try {
       state.sweep(directory());
@@ -47,7 +47,7 @@ public record InterruptMarkers(
 
   /// Whether command `n`, counted from 0, succeeded.
   ///
-  /// @throws AgentFailure when something that is no marker is in its place (06 B54, B55)
+  /// @throws AgentFailure when something that is no marker is in its place
   public boolean complete(int n) throws AgentFailure {
     return holds(name(n) + ".complete");
   }

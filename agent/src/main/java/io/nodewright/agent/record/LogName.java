@@ -2,8 +2,7 @@ package io.nodewright.agent.record;
 
 import java.util.Optional;
 
-/// The name of one log: `<base>-<time>[-<n>].log`, the time with nanoseconds or, from 6.x, without
-/// (06 §6.3).
+/// The name of one log: `<base>-<time>[-<n>].log`, the time with nanoseconds or, from 6.x, without.
 ///
 /// @param file the whole name, without directory
 /// @param time as written

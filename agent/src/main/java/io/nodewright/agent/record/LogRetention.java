@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Keeps the newest five logs of one step (06 §6.3, A49, A50).
+/// Keeps the newest five logs of one step.
 ///
 /// @param directory where the step's logs are
 /// @param base the step's name in the names of its logs

@@ -12,8 +12,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 
-/// The two names under which a step's completion is recorded (06 §8.2). Both are made of the
-/// configured arguments, before `env:` is resolved.
+/// The two names under which a step's completion is recorded. Both are made of the configured
+/// arguments, before `env:` is resolved.
 ///
 /// @param legacy the 6.x name; a `/` in its base64 part makes a sub-directory
 /// @param fingerprint hex SHA-256 over path, arguments, return codes, env and on_host
@@ -31,7 +31,7 @@ public record MarkerNames(String legacy, String fingerprint, String fingerprintF
     return new MarkerNames(legacy, fingerprint, step.baseName() + "-" + fingerprint + ".flag");
   }
 
-  /// Whether the file system can hold the name; a longer one is not written at all (06 §8.2, A31).
+  /// Whether the file system can hold the name; a longer one is not written at all.
   static boolean fits(String name) {
     return Arrays.stream(name.split("/", -1))
         .allMatch(component -> utf8(component).length <= MAX_COMPONENT);

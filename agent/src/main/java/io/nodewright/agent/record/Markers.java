@@ -13,9 +13,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/// The completion markers of one package version, in `flags/<PKG>/<VER>` (06 §8). They are shared
-/// with agents of the 6.x and 7.x lines, whose markers lack the lines that name fingerprint and
-/// package key.
+/// The completion markers of one package version, in `flags/<PKG>/<VER>`. They are shared with
+/// agents of the 6.x and 7.x lines, whose markers lack the lines that name fingerprint and package
+/// key.
 public final class Markers {
 
   private static final String FINGERPRINT = "fingerprint: ";
@@ -28,7 +28,7 @@ public final class Markers {
 
   /// The markers of that package version.
   ///
-  /// @param packageKey KEY; two keys may share one package name and version (06 §8.3)
+  /// @param packageKey KEY; two keys may share one package name and version
   public Markers(GuardedTree state, PackageConfig config, String packageKey, InstantSource clock) {
     this.state = state;
     this.directory = "flags/" + config.name() + "/" + config.version() + "/";
@@ -36,9 +36,9 @@ public final class Markers {
     this.clock = clock;
   }
 
-  /// Whether the step is recorded as done, by either marker (06 §8.3).
+  /// Whether the step is recorded as done, by either marker.
   ///
-  /// @throws AgentFailure when something that is no marker is in a marker's place (06 B54, B55)
+  /// @throws AgentFailure when something that is no marker is in a marker's place
   public boolean present(Step step) throws AgentFailure {
     MarkerNames names = MarkerNames.of(step);
     try {
@@ -49,9 +49,9 @@ public final class Markers {
     }
   }
 
-  /// Records the step as done, under both names or not at all (06 §8.2).
+  /// Records the step as done, under both names or not at all.
   ///
-  /// @throws AgentFailure when it is done but could not be recorded (06 B56)
+  /// @throws AgentFailure when it is done but could not be recorded
   public void set(Step step) throws AgentFailure {
     MarkerNames names = MarkerNames.of(step);
     byte[] content = content(step, names).getBytes(StandardCharsets.UTF_8);
@@ -97,7 +97,7 @@ public final class Markers {
         && lines.contains(PACKAGE_KEY + packageKey);
   }
 
-  /// Removes the markers of every step of every mode; those of another key stay (06 §8.3, A73).
+  /// Removes the markers of every step of every mode; those of another key stay.
   ///
   /// @throws AgentFailure when one cannot be removed
   public void removeAll(PackageConfig config) throws AgentFailure {

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Files in `flags` that people and other programs look at: `START`, `check_results`,
-/// `<mode>_ALL_CHECKED` (06 §5.1). All packages of a NodeWright share them and the last writer
-/// wins, so nothing here decides by them.
+/// `<mode>_ALL_CHECKED`. All packages of a NodeWright share them and the last writer wins, so
+/// nothing here decides by them.
 public final class RunFlags {
 
   private static final byte[] EMPTY = {};
@@ -32,7 +32,7 @@ public final class RunFlags {
 
   /// Removes what an earlier run, killed while it wrote, left here and among the markers.
   ///
-  /// @throws AgentFailure when a link or a file is in a directory's place (06 B54)
+  /// @throws AgentFailure when a link or a file is in a directory's place
   public void sweep() throws AgentFailure {
     try {
       state.sweep("flags");
@@ -41,12 +41,12 @@ public final class RunFlags {
     }
   }
 
-  /// A run has passed validation and begins (A59).
+  /// A run has passed validation and begins.
   public void started() throws AgentFailure {
     write("START", EMPTY);
   }
 
-  /// Checks begin: what an earlier run claimed no longer holds (A56).
+  /// Checks begin: what an earlier run claimed no longer holds.
   public void checksBegin(Mode mode) throws AgentFailure {
     try {
       state.delete("flags/" + allChecked(mode));
@@ -55,7 +55,7 @@ public final class RunFlags {
     }
   }
 
-  /// Writes the results in the order of the steps (A54).
+  /// Writes the results in the order of the steps.
   public void checkResults(List<CheckResult> results) throws AgentFailure {
     List<String> lines = new ArrayList<>();
     for (CheckResult result : results) {

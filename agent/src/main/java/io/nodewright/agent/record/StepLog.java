@@ -7,7 +7,7 @@ import java.util.Optional;
 /// Where one run's output is kept.
 public sealed interface StepLog {
 
-  /// Takes output as it comes, unchanged (06 §6.3).
+  /// Takes output as it comes, unchanged.
   void write(byte[] bytes, int count) throws IOException;
 
   /// The output is complete; what older runs left is trimmed.
@@ -18,7 +18,7 @@ public sealed interface StepLog {
   /// The host path of the log, empty when none is kept.
   Optional<String> hostPath();
 
-  /// Logs are switched off: nothing is kept, no directory made (A51).
+  /// Logs are switched off: nothing is kept, no directory made.
   record Off() implements StepLog {
 
     @Override

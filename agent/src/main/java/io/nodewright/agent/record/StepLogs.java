@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.time.InstantSource;
 
-/// Opens the logs of one package version, in `<SKYHOOK_LOG_DIR>/<PKG>/<VER>` (06 §6.3).
+/// Opens the logs of one package version, in `<SKYHOOK_LOG_DIR>/<PKG>/<VER>`.
 ///
 /// @param directory below the log root, e.g. `tuning/1.1.6`
 /// @param on false: no log file, no log directory
@@ -18,12 +18,12 @@ public record StepLogs(GuardedTree logs, String directory, boolean on, InstantSo
   /// A new log for a step.
   ///
   /// @param path the step's; keeps its sub-directories
-  /// @throws AgentFailure when it cannot be made; the step must not run then (06 B57)
+  /// @throws AgentFailure when it cannot be made; the step must not run then
   public StepLog openForStep(String path) throws AgentFailure {
     return open(path, "step \"" + path + "\"");
   }
 
-  /// A new log for an interrupt, in `interrupts` (06 §11).
+  /// A new log for an interrupt, in `interrupts`.
   ///
   /// @param type the wire type
   /// @throws AgentFailure when it cannot be made; no command must run then

@@ -2,7 +2,7 @@ package io.nodewright.agent.report;
 
 import java.util.List;
 
-/// Why a run ends with exit code 1. Found anywhere, printed once, by `Agent` (06 §12).
+/// Why a run ends with exit code 1. Found anywhere, printed once, by `Agent`.
 public final class AgentFailure extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -21,13 +21,13 @@ public final class AgentFailure extends Exception {
     return new AgentFailure(text, List.of());
   }
 
-  /// A failure of one step: the text is led by `step "<path>"` (06 §12).
+  /// A failure of one step: the text is led by `step "<path>"`.
   public static AgentFailure ofStep(String path, String text, List<Detail> details) {
     String name = "step \"" + path + "\"";
     return new AgentFailure(text.startsWith(name) ? text : name + ": " + text, details);
   }
 
-  /// A failure of one interrupt: the text is led by `interrupt "<type>"` (06 §12).
+  /// A failure of one interrupt: the text is led by `interrupt "<type>"`.
   public static AgentFailure ofInterrupt(String type, String text, List<Detail> details) {
     return new AgentFailure("interrupt \"" + type + "\": " + text, details);
   }

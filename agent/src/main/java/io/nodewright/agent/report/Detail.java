@@ -1,6 +1,6 @@
 package io.nodewright.agent.report;
 
-/// One `key="value"` pair behind a message (06 §4).
+/// One `key="value"` pair behind a message.
 ///
 /// @param key lower case, words joined by `_`
 /// @param value shown in double quotes; never a secret

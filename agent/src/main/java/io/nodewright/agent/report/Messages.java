@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /// The agent's own voice: `time=<RFC 3339 UTC> level=<INFO|WARN|ERROR> msg="…" key="…"`, one line
-/// each, on stderr (06 §4). A text stands as the contract has it, quotes included, so that a search
-/// for it finds it; what would break the line (line ends, control characters) is escaped.
+/// each, on stderr. Text is printed verbatim, quotes included, so that a search for it finds it;
+/// what would break the line (line ends, control characters) is escaped.
 public final class Messages {
 
   private static final int TERMINATION_LOG_BYTES = 4096;
@@ -23,7 +23,7 @@ public final class Messages {
 
   /// Speaks on that stream.
   ///
-  /// @param terminationLog `/dev/termination-log`; written only when it exists (06 §4)
+  /// @param terminationLog `/dev/termination-log`; written only when it exists
   public Messages(OutputStream stderr, InstantSource clock, Path terminationLog) {
     this.stderr = stderr;
     this.clock = clock;
@@ -40,12 +40,12 @@ public final class Messages {
     line("WARN", text, List.of(details));
   }
 
-  /// Something is broken but set aside, the run goes on (a damaged ledger, 06 §9).
+  /// Something is broken but set aside, the run goes on (a damaged ledger).
   public void error(String text, Detail... details) {
     line("ERROR", text, List.of(details));
   }
 
-  /// The one ERROR line of a failed run, and the same cause in the termination log (06 §4, A97).
+  /// The one ERROR line of a failed run, and the same cause in the termination log.
   public void failed(AgentFailure failure) {
     line("ERROR", failure.text(), failure.details());
     if (!Files.exists(terminationLog)) {
@@ -64,7 +64,7 @@ public final class Messages {
     }
   }
 
-  /// A usage error's lines: plain text, no log format (06 §2).
+  /// A usage error's lines: plain text, no log format.
   public void plain(String text) {
     print(text + "\n");
   }

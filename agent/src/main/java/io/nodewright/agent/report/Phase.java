@@ -1,6 +1,6 @@
 package io.nodewright.agent.report;
 
-/// The part of a run that failed; an ERROR names it first (06 §12).
+/// The part of a run that failed; an ERROR names it first.
 public enum Phase {
   PACKAGE_DATA("package data"),
   CONFIG("config.json"),

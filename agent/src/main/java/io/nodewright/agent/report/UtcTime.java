@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
-/// Instants as text, always UTC and plain digits, whatever `TZ` and `LANG` say (06 §18, A102).
+/// Instants as text, always UTC and plain digits, whatever `TZ` and `LANG` say.
 public final class UtcTime {
 
   private UtcTime() {}
@@ -19,7 +19,7 @@ public final class UtcTime {
     return digits(text, time.getNano(), 9).append('Z').toString();
   }
 
-  /// The time in a log's name: `2026-06-30-193456.123456789` (06 §6.3).
+  /// The time in a log's name: `2026-06-30-193456.123456789`.
   public static String forLogName(Instant instant) {
     LocalDateTime time = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
     StringBuilder text = date(time).append('-');

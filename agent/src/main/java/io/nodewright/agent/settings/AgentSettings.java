@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// What the environment tells the agent (06 §3). `SKYHOOK_AGENT_BUFFER_LIMIT` is accepted without
-/// effect (A14).
+/// What the environment tells the agent. `SKYHOOK_AGENT_BUFFER_LIMIT` is accepted without effect.
 ///
 /// @param rootDir `SKYHOOK_ROOT_DIR`, a host path
 /// @param logDir `SKYHOOK_LOG_DIR`, a host path
@@ -39,7 +38,7 @@ public record AgentSettings(
 
   /// Reads all variables.
   ///
-  /// @throws AgentFailure for the first variable that cannot be used (A8, A13, B8, B12)
+  /// @throws AgentFailure for the first variable that cannot be used
   public static AgentSettings from(Map<String, String> environment) throws AgentFailure {
     List<String> notBoolean = new ArrayList<>();
     return new AgentSettings(
@@ -56,7 +55,7 @@ public record AgentSettings(
 
   /// Refuses a relative data directory.
   ///
-  /// @throws AgentFailure naming it (06 §5 point 4)
+  /// @throws AgentFailure naming it
   public void requireAbsoluteDataDirectory() throws AgentFailure {
     if (!dataDir.startsWith("/")) {
       throw AgentFailure.of(DATA_DIR + " \"" + dataDir + "\" is not an absolute path");

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The container's environment without what belongs to the product's own runtime (06 §3): what a
-/// step or an interrupt command starts from.
+/// The container's environment without what belongs to the product's own runtime: what a step or an
+/// interrupt command starts from.
 ///
 /// The image lists the values it set itself in `NODEWRIGHT_AGENT_OWN_ENV`, as `NAME=value` parts
 /// separated by `;`. A runtime variable is taken away when its value is the listed one; another

@@ -3,12 +3,12 @@ package io.nodewright.agent.settings;
 import io.nodewright.agent.report.AgentFailure;
 import org.jspecify.annotations.Nullable;
 
-/// `SKYHOOK_RESOURCE_ID` taken apart: `<id>_<package>_<version>` (06 §3). The package part is the
-/// map key in the resource and may hold `_`; the id part ends at the first `_`, the version begins
-/// after the last.
+/// `SKYHOOK_RESOURCE_ID` taken apart: `<id>_<package>_<version>`. The package part is the map key
+/// in the resource and may hold `_`; the id part ends at the first `_`, the version begins after
+/// the last.
 ///
 /// @param text the whole value
-/// @param packageKey KEY of the contract; a single path component
+/// @param packageKey the package's key in the resource; a single path component
 /// @param version a single path component
 public record ResourceId(String text, String packageKey, String version) {
 
@@ -17,7 +17,7 @@ public record ResourceId(String text, String packageKey, String version) {
   /// Takes the value of the variable apart.
   ///
   /// @param value null when the variable is not set
-  /// @throws AgentFailure naming the wrong part (06 B8)
+  /// @throws AgentFailure naming the wrong part
   public static ResourceId parse(@Nullable String value) throws AgentFailure {
     String text = value == null ? "" : value;
     int first = text.indexOf('_');

@@ -1,6 +1,6 @@
 package io.nodewright.agent.settings;
 
-/// How the agent enters the host (06 §18).
+/// How the agent enters the host.
 public enum RootMode {
   /// Root is changed into ROOT for on-host steps: every real node.
   CHROOT,

@@ -5,8 +5,7 @@ import io.nodewright.agent.record.StepLog;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/// A child's output on the agent's own streams, apart, and both in its log; byte for byte (06
-/// §6.3).
+/// A child's output on the agent's own streams, apart, and both in its log; byte for byte.
 ///
 /// @param log takes both
 public record AgentOutput(OutputStream stdout, OutputStream stderr, StepLog log) implements Output {

@@ -13,7 +13,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /// Says why the kernel did not execute a program. Its error number alone misleads: "no such file"
-/// most often means the interpreter (06 B37 to B41).
+/// most often means the interpreter.
 final class ExecutionFault {
 
   private static final int HEAD = 256;

@@ -18,7 +18,7 @@ import io.nodewright.agent.settings.AgentSettings;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One mode of one package, from the valid config to the record of its end (06 §5 points 9 to 18).
+/// One mode of one package, from the valid config to the record of its end.
 ///
 /// @param alwaysRun `OVERLAY_ALWAYS_RUN_STEP`
 public record PackageRun(
@@ -38,7 +38,7 @@ public record PackageRun(
   /// @throws AgentFailure the cause of exit code 1
   public void run() throws AgentFailure {
     if (!mode.uninstalls()) {
-      // Files first: a package that is refused for them changes nothing on the host (A65).
+      // Files first: a package that is refused for them changes nothing on the host.
       ExpectedFiles.require(context.root(), context.copy(), config.expectedConfigFiles());
       Overlay.lay(context.root(), context.copy(), context.drafts());
     }
@@ -125,7 +125,7 @@ public record PackageRun(
     flags.allChecksPassed(mode);
   }
 
-  /// What is on the host is known when it was checked, not when it was tried (06 §5 points 16, 17).
+  /// What is on the host is known when it was checked, not when it was tried.
   private void recordEnd() throws AgentFailure {
     switch (mode) {
       case APPLY_CHECK, UPGRADE_CHECK -> history.record(config.version());

@@ -16,7 +16,7 @@ import java.time.Duration;
 /// @param context what all programs of the run share
 public record ProgramRun(StepContext context, Messages messages) {
 
-  /// How long output may be held open by a process that a program left behind (A46).
+  /// How long output may be held open by a process that a program left behind.
   private static final Duration HELD_OUTPUT = Duration.ofSeconds(2);
 
   /// Runs it.

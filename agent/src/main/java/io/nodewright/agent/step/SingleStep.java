@@ -23,7 +23,7 @@ record SingleStep(Mode mode, StepRun stepRun, StepLogs logs, Messages messages) 
   static final SuccessRecord NOTHING_TO_RECORD = () -> {};
 
   /// Records success; done before the log is closed, so that a step that succeeded is never
-  /// forgotten (A33).
+  /// forgotten.
   @FunctionalInterface
   interface SuccessRecord {
     void write() throws AgentFailure;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The arguments of a step (06 §6.2).
+/// The arguments of a step.
 public sealed interface StepArguments {
 
   /// All known. May hold secrets: for the program alone, never for a message.
@@ -41,7 +41,7 @@ public sealed interface StepArguments {
   }
 
   /// The configured arguments as a header shows them: unresolved, but with the versions of an
-  /// upgrade step (A17).
+  /// upgrade step.
   static List<String> shown(Step step, Versions versions) {
     if (step.upgradeStep() && versions instanceof Versions.Upgrade(var previous, var current)) {
       return List.of(previous, current);

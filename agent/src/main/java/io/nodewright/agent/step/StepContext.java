@@ -33,7 +33,7 @@ public record StepContext(
     stepEnvironment = Collections.unmodifiableMap(new LinkedHashMap<>(stepEnvironment));
   }
 
-  /// Where a step runs. In prefix mode on-host steps run as the others do (06 §18).
+  /// Where a step runs. In prefix mode on-host steps run as the others do.
   public StepRoot place(boolean onHost) {
     String path = root.path().toString();
     return onHost && rootMode == RootMode.CHROOT ? StepRoot.host(path) : StepRoot.container(path);

@@ -11,7 +11,7 @@ public enum StepDecision {
   /// It is done already.
   SKIP;
 
-  /// The table of contract 06 §8.1; the first row that holds wins.
+  /// The first rule that applies wins.
   public static StepDecision of(boolean markerPresent, boolean alwaysRun, Mode mode, Step step) {
     if (!markerPresent) {
       return RUN;

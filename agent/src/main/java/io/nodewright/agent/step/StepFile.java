@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// The program of a step, as it lies in the package (06 §6.1).
+/// The program of a step, as it lies in the package.
 ///
 /// @param hostPath the name it is started by
 /// @param file what that name leads to, inside the host root
@@ -41,7 +41,7 @@ public record StepFile(String hostPath, Path file, Path copy) {
 
   /// Finds the file and makes it executable.
   ///
-  /// @throws Unfit naming the step (06 B35, B36, B41)
+  /// @throws Unfit naming the step
   static StepFile prepare(HostRoot root, String copy, Step step) throws Unfit {
     String hostPath = copy + "/skyhook_dir/" + step.path();
     String name = "\"" + step.path() + "\"";
@@ -84,7 +84,7 @@ public record StepFile(String hostPath, Path file, Path copy) {
     return place.prefix().isEmpty() ? hostPath : place.prefix() + root.hostPath(leadsTo);
   }
 
-  /// A file that has all three bits is not touched; else set-id and sticky bits go (A38).
+  /// A file that has all three bits is not touched; else set-id and sticky bits go.
   private static void makeExecutable(Path file, String name) throws Unfit {
     try {
       Set<PosixFilePermission> now = Files.getPosixFilePermissions(file, LinkOption.NOFOLLOW_LINKS);

@@ -4,7 +4,7 @@ import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PythonNotation;
 import io.nodewright.agent.config.Step;
 
-/// The line on stdout before each step that runs; other programs read it (06 §4).
+/// The line on stdout before each step that runs; other programs read it.
 final class StepHeader {
 
   private StepHeader() {}

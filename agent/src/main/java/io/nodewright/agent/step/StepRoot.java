@@ -1,6 +1,6 @@
 package io.nodewright.agent.step;
 
-/// Where a step runs, and so how it sees the host's files (06 §6.1, §18).
+/// Where a step runs, and so how it sees the host's files.
 ///
 /// @param changeTo the directory to change root into; `/` for none
 /// @param prefix put before host paths; empty for none

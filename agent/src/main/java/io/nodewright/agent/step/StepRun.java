@@ -8,7 +8,7 @@ import io.nodewright.agent.report.Messages;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Runs one step to its end (06 §6).
+/// Runs one step to its end.
 ///
 /// @param context what all steps of the run share
 /// @param versions what this mode's steps are told
@@ -67,7 +67,7 @@ record StepRun(StepContext context, Versions versions, Messages messages) {
             log);
   }
 
-  /// The container's environment, over it the step's own, over both the reserved names (06 §3).
+  /// The container's environment, over it the step's own, over both the reserved names.
   private Map<String, String> environment(Step step, String copy) {
     Map<String, String> environment = new LinkedHashMap<>(context.stepEnvironment());
     environment.putAll(step.env());

@@ -1,6 +1,6 @@
 package io.nodewright.agent.step;
 
-/// What steps are told about versions (06 §9).
+/// What steps are told about versions.
 public sealed interface Versions {
 
   /// Nothing: every mode but the two upgrade modes.

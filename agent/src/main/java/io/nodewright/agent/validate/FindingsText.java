@@ -6,7 +6,7 @@ import io.nodewright.agent.report.OneLine;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Findings for people and for programs (06 §17).
+/// Findings for people and for programs.
 public final class FindingsText {
 
   private FindingsText() {}

@@ -4,7 +4,7 @@ import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.value.Absent;
 import java.util.List;
 
-/// One source of concurrency: percent or count (V1), and neither beside a policy (V2, R23).
+/// One source of concurrency: percent or count, and neither beside a policy.
 final class BudgetRules {
 
   private BudgetRules() {}

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/// An interrupt for a config key is for one that is there (V9, V10).
+/// An interrupt for a config key is for one that is there.
 final class ConfigInterruptRules {
 
   private ConfigInterruptRules() {}

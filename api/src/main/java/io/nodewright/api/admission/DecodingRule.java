@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Durations and quantities can be read (V26). The schema knows them as texts.
+/// Durations and quantities can be read. The schema knows them as texts.
 final class DecodingRule implements NodeWrightRule {
 
   @Override

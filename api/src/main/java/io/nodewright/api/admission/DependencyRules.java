@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// What a package depends on is there at exactly that version (V20), and is never the package
-/// itself by some way (V21). The engine's own graph answers, so that what is refused here is what
-/// would not run there.
+/// What a package depends on is there at exactly that version, and is never the package itself by
+/// some way. The engine's own graph answers, so that what is refused here is what would not run
+/// there.
 final class DependencyRules implements NodeWrightRule {
 
   @Override

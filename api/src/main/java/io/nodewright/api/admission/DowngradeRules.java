@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A package that can be uninstalled goes to a lower version only after an uninstall was asked for
-/// (V24) and has ended everywhere (V25). The stored `uninstall` counts: changing it in the same
-/// write does not help.
+/// and has ended everywhere. The stored `uninstall` counts: changing it in the same write does not
+/// help.
 final class DowngradeRules implements NodeWrightRule {
 
   @Override

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// No bound is negative (V3, V4, V18, V27). A text that is no duration is V26's.
+/// No bound is negative. A text that is no duration is rejected by another rule.
 final class DurationRules {
 
   private DurationRules() {}

@@ -4,8 +4,7 @@ import io.nodewright.api.value.Absent;
 import java.util.ArrayList;
 import java.util.List;
 
-/// An image is a bare repository: its digest stands in `containerSHA` (V11), its tag is the version
-/// (V12).
+/// An image is a bare repository: its digest stands in `containerSHA`, its tag is the version.
 final class ImageRules {
 
   private ImageRules() {}

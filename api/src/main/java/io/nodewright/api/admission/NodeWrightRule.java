@@ -2,7 +2,7 @@ package io.nodewright.api.admission;
 
 import java.util.List;
 
-/// One rule, or one group of rules that are one thought, of 01 §6.
+/// One validation rule, or a group of related ones.
 @FunctionalInterface
 interface NodeWrightRule {
 

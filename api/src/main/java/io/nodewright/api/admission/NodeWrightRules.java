@@ -4,11 +4,11 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The rules for NodeWrights (01 §6.3, §6.4, §6.7). All of them are asked, also what the schema
-/// answers before them where it is up to date: a webhook outlives the schema it was made with.
+/// The rules for NodeWrights. All of them are asked, also what the schema answers before them where
+/// it is up to date: a webhook outlives the schema it was made with.
 public final class NodeWrightRules {
 
-  /// 01 §6.3: what must be readable before anything else is judged, then the order of its table.
+  /// What must be readable before anything else is judged, then the order of its table.
   private static final List<NodeWrightRule> OF_THE_SPEC =
       List.of(
           new DecodingRule(),
@@ -37,7 +37,7 @@ public final class NodeWrightRules {
           ResourceNameRules::fitsIntoKeys,
           new ConfigSizeRule());
 
-  /// 01 §6.4, in the order of its table.
+  /// The rules for updates, in reporting order.
   private static final List<NodeWrightRule> OF_THE_CHANGE =
       List.of(new RemovalRule(), new DowngradeRules());
 
@@ -49,8 +49,8 @@ public final class NodeWrightRules {
   }
 
   /// The answer to this update. An object that is being deleted may always be written, or its
-  /// finalizer could be trapped (01 §6.3). So may metadata alone: an object that was stored while
-  /// nobody asked these rules must still be paused.
+  /// finalizer could be trapped. So may metadata alone: an object that was stored while nobody
+  /// asked these rules must still be paused.
   ///
   /// @param stored the object before the write, with its status
   /// @param updated the object as it would be stored

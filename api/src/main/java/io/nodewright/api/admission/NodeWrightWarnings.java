@@ -14,8 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What a writer is told though the write is accepted (01 §6.7), in the order of its table; W8 is
-/// of the older kinds.
+/// What a writer is told though the write is accepted.
 final class NodeWrightWarnings {
 
   private static final Pattern CONFIG_KEY = Pattern.compile("[-._a-zA-Z0-9]{1,253}");

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The key of a package is its name: it is written nowhere else (V7), and is one that derived names
-/// can carry (V8).
+/// The key of a package is its name: it is written nowhere else, and is one that derived names can
+/// carry.
 final class PackageNameRules {
 
   private static final String LEGAL = "^[a-z][-a-z0-9]{0,41}[a-z]$";

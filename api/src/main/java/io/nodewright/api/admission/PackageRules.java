@@ -7,8 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Versions that can be ordered (V13), uninstalls that can run (V17), dependencies with a version
-/// (V19).
+/// Versions that can be ordered, uninstalls that can run, dependencies with a version.
 final class PackageRules {
 
   private PackageRules() {}

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/// What the mutating webhook fills into a DeploymentPolicy (01 §6.1): the parameters of strategies
-/// that are there. It works on the object as it was sent: the schema has not been asked yet, so
-/// anything may stand anywhere.
+/// What the mutating webhook fills into a DeploymentPolicy: the parameters of strategies that are
+/// there. It works on the object as it was sent: the schema has not been asked yet, so anything may
+/// stand anywhere.
 public final class PolicyDefaults {
 
   /// One operation of a JSON Patch that adds a number.

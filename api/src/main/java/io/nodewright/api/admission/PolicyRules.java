@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The rules for DeploymentPolicies (01 §6.6).
+/// The rules for DeploymentPolicies.
 public final class PolicyRules {
 
   private final List<Violation> found = new ArrayList<>();
@@ -37,7 +37,7 @@ public final class PolicyRules {
     return free ? Review.ACCEPTED : new PolicyRules().review(updated);
   }
 
-  /// The answer to deleting the policy (V36).
+  /// The answer to deleting the policy.
   ///
   /// @param users names of the NodeWrights that name it, those that are being deleted among them
   public static Review onDelete(String name, Collection<String> users) {

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Which nodes record which packages of one NodeWright: what V23, V25, W2 and W9 ask (01 §6).
+/// Which nodes record which packages of one NodeWright, for the rules that depend on node state.
 ///
 /// @param byNode for each node, by name, what it records
 public record RecordedPackages(SortedMap<String, OnNode> byNode) {

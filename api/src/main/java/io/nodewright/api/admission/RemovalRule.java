@@ -4,7 +4,7 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A package that can be uninstalled leaves the spec only once it is gone everywhere (V23): dropped
+/// A package that can be uninstalled leaves the spec only once it is gone everywhere: dropped
 /// earlier, nothing would say any more how to take it off the hosts.
 final class RemovalRule implements NodeWrightRule {
 

@@ -3,7 +3,7 @@ package io.nodewright.api.admission;
 import io.nodewright.api.value.Absent;
 import java.util.List;
 
-/// The policy that a resource names is there (V22), and its own name fits into our keys (V28).
+/// The policy that a resource names is there, and its own name fits into our keys.
 final class ResourceNameRules {
 
   /// `drainBlocked_` and this fit into the 63 characters of a key's name.

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Resources are overridden as a whole (V14), no limit is below its request (V15), and none is
-/// negative (V16). Zero counts as not set; a text that is no quantity is V26's.
+/// Resources are overridden as a whole, no limit is below its request, and none is negative. Zero
+/// counts as not set; a text that is no quantity is rejected by another rule.
 final class ResourceRules {
 
   private ResourceRules() {}

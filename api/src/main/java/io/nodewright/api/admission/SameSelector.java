@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Whether two selectors are written alike: the same labels, the same expressions in the same order
-/// (V35). What is absent equals what is empty.
+/// Whether two selectors are written alike: the same labels, the same expressions in the same
+/// order. What is absent equals what is empty.
 final class SameSelector {
 
   private SameSelector() {}

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// What is wrong with a label selector, as Kubernetes itself would say when it is used: operators,
-/// numbers of values, syntax of keys and values (01 §0).
+/// numbers of values, syntax of keys and values.
 final class SelectorProblem {
 
   private static final int LONGEST = 63;

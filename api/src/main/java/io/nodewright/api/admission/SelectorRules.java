@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Selectors select what they can be asked for (V5, V6).
+/// Selectors select what they can be asked for.
 final class SelectorRules {
 
   private SelectorRules() {}

@@ -4,9 +4,9 @@ import java.util.function.Function;
 
 /// What the rules for NodeWrights ask beside the object itself.
 ///
-/// @param recorded which nodes record which of its packages (V23, V25, W2, W9)
-/// @param policies whether there is a DeploymentPolicy of that name, in the new group (V22, W6);
-///   asked only for the policy that the object names
+/// @param recorded which nodes record which of its packages
+/// @param policies whether there is a DeploymentPolicy of that name, in the new group; asked only
+///   for the policy that the object names
 public record Surroundings(RecordedPackages recorded, Function<String, PolicyPresence> policies) {
 
   /// Nothing is recorded and every policy exists: what an object says is judged alone.

@@ -1,6 +1,6 @@
 package io.nodewright.api.admission;
 
-/// What a writer should know about a write that is accepted (01 §6.7).
+/// What a writer should know about a write that is accepted.
 ///
 /// @param rule its id, such as `W3`
 /// @param message for people

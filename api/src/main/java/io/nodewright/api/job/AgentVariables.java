@@ -6,7 +6,7 @@ import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRef;
 import java.util.List;
 
-/// What the operator tells an agent about where it works (03 §8.2, §8.3).
+/// What the operator tells an agent about where it works.
 ///
 /// @param settings of the operator that writes
 /// @param key what the Job is for

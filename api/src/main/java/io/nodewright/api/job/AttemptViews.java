@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the Pods of our Jobs: the facts by which an attempt is classed (03 §12).
+/// Reads the Pods of our Jobs: the facts by which an attempt is classed.
 public final class AttemptViews {
 
   private AttemptViews() {}

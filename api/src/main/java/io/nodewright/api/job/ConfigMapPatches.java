@@ -7,7 +7,7 @@ import io.nodewright.engine.action.Action;
 import java.util.List;
 import java.util.Map;
 
-/// Patches of the two kinds of ConfigMaps that we own (03 §10, §11.1).
+/// Patches of the two kinds of ConfigMaps that we own.
 public final class ConfigMapPatches {
 
   private ConfigMapPatches() {}

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Reads our ConfigMaps (03 §10).
+/// Reads our ConfigMaps.
 public final class ConfigMapViews {
 
   private ConfigMapViews() {}

@@ -11,7 +11,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The annotation `covers` of interrupt Jobs: which packages the interrupt satisfies (03 §4).
+/// The annotation `covers` of interrupt Jobs: which packages the interrupt satisfies.
 public final class CoveredPackages {
 
   private static final JsonMapper JSON = new JsonMapper();

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The argument that tells the agent which interrupt to run: base64 of compact JSON (03 §9).
+/// The argument that tells the agent which interrupt to run: base64 of compact JSON.
 public final class InterruptArgument {
 
   private static final JsonMapper JSON = new JsonMapper();

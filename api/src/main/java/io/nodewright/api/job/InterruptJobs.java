@@ -16,9 +16,8 @@ import io.nodewright.engine.lifecycle.JobKey;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Builds interrupt Jobs, field by field as contract 03 §9 and 04 §10 have them. Their one
-/// container is restarted in place: a reboot kills it, and after the node is back it finds the work
-/// done.
+/// Builds interrupt Jobs. Their one container is restarted in place: a reboot kills it, and after
+/// the node is back it finds the work done.
 public final class InterruptJobs {
 
   /// Retries without end: a deadline, and the operator's own verdict, bound an interrupt.

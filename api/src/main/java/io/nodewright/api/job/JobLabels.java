@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The labels of every Job of ours and of its Pods (03 §3).
+/// The labels of every Job of ours and of its Pods.
 final class JobLabels {
 
   private JobLabels() {}
@@ -36,7 +36,7 @@ final class JobLabels {
         : Optional.empty();
   }
 
-  /// The first split of `<package>-<version>` that leaves a version; a name ends in a letter (V8).
+  /// The first split of `<package>-<version>` that leaves a version; a name ends in a letter.
   private static Optional<PackageRef> refOf(String label) {
     for (int dash = label.indexOf('-'); dash >= 0; dash = label.indexOf('-', dash + 1)) {
       String version = label.substring(dash + 1);

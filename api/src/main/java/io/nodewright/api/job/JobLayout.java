@@ -3,8 +3,7 @@ package io.nodewright.api.job;
 import io.nodewright.engine.interrupt.InterruptEvidence;
 import java.util.List;
 
-/// Words of the objects that run a stage, shared by who builds them and who reads them (03 §7 to
-/// §10).
+/// Words of the objects that run a stage, shared by who builds them and who reads them.
 public final class JobLayout {
 
   /// Variable of the agent: where it logs.
@@ -22,8 +21,8 @@ public final class JobLayout {
   /// Variable of the agent: the node's rollout position.
   public static final String NODE_ORDER = "SKYHOOK_NODE_ORDER";
 
-  /// The five variables that the operator sets, in the order of 03 §8.3. They come last, so they
-  /// win over an entry of the package with the same name.
+  /// The five variables that the operator sets, in a fixed order. They come last, so they win over
+  /// an entry of the package with the same name.
   public static final List<String> OPERATOR_VARIABLES =
       List.of(LOG_DIR, ROOT_DIR, COPY_RESOLV, RESOURCE_ID, NODE_ORDER);
 
@@ -48,7 +47,7 @@ public final class JobLayout {
   /// Where config files are mounted, one mount a key.
   public static final String CONFIG_MOUNT_PATH = PACKAGE_PATH + "/configmaps";
 
-  /// Keys of a node-metadata ConfigMap (03 §10.2).
+  /// Keys of a node-metadata ConfigMap.
   public static final String ANNOTATIONS_JSON = "annotations.json";
 
   /// See [#ANNOTATIONS_JSON].

@@ -19,14 +19,13 @@ public final class JobPatches {
 
   private JobPatches() {}
 
-  /// Suspends or resumes (03 §16).
+  /// Suspends or resumes.
   public static String suspend(Action.SuspendJob action) {
     return Patches.merge(
         action.seen().uid(), Map.of(), Map.of("spec", Map.of("suspend", action.suspend())));
   }
 
-  /// Ends an interrupt Job for its restarts: with its bound lowered the Job controller fails it (03
-  /// §13).
+  /// Ends an interrupt Job for its restarts: with its bound lowered the Job controller fails it.
   public static String end(Action.EndInterruptJob action) {
     Map<String, Object> annotations = new HashMap<>();
     annotations.put(Keys.RESTART_LIMIT_EXCEEDED, Integer.toString(action.restarts()));
@@ -43,7 +42,7 @@ public final class JobPatches {
     return text.length() <= LONGEST_CAUSE ? text : text.substring(0, LONGEST_CAUSE);
   }
 
-  /// Notes what was told (03 §18).
+  /// Notes what was told.
   public static String note(Action.NoteOnJob action) {
     return Patches.merge(
         action.seen().uid(),
@@ -72,7 +71,7 @@ public final class JobPatches {
             .orElse(action));
   }
 
-  /// Marker, time to live and the end of an older operator's log tail, in one write (03 §4).
+  /// Marker, time to live and the end of an older operator's log tail, in one write.
   public static String markProcessed(Action.MarkJobProcessed action) {
     Map<String, Object> annotations = new HashMap<>();
     annotations.put(Keys.STATE_RECORDED, Keys.TRUE);

@@ -2,7 +2,7 @@ package io.nodewright.api.job;
 
 import io.nodewright.engine.rollout.Taint;
 
-/// What an operator's settings say about the Jobs and ConfigMaps that it writes (08 §4).
+/// What an operator's settings say about the Jobs and ConfigMaps that it writes.
 ///
 /// @param namespace where they live
 /// @param agentImage default agent

@@ -24,7 +24,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the part of a Pod template that is compared with the spec (03 §11.2).
+/// Reads the part of a Pod template that is compared with the spec.
 final class JobTemplates {
 
   private JobTemplates() {}

@@ -26,7 +26,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Reads Jobs (03 §2 to §6, §11).
+/// Reads Jobs.
 public final class JobViews {
 
   private static final int NO_ALLOWANCE = -1;
@@ -35,7 +35,7 @@ public final class JobViews {
 
   /// What was seen of a Job, without its Pods; empty when it is not one of ours: no label of a
   /// NodeWright, nothing that tells package, stage and node, or nobody's and somebody else's by its
-  /// controller, whatever its labels say. Such a one is met by its name alone (03 §11.1).
+  /// controller, whatever its labels say. Such a one is met by its name alone.
   public static Optional<JobFacts> of(Job stored) {
     ObjectMeta meta = stored.getMetadata();
     JobSpec spec = stored.getSpec();
@@ -96,8 +96,8 @@ public final class JobViews {
         : ResourceId.ofPackage(ofNodeWright, key.ref());
   }
 
-  /// The identity from the annotation of the Job, else of its Pod template, else from the labels
-  /// (02 §4.21); the NodeWright is always the label's, by which the Job was found.
+  /// The identity from the annotation of the Job, else of its Pod template, else from the labels;
+  /// the NodeWright is always the label's, by which the Job was found.
   private static Optional<JobKey> key(ObjectMeta meta, PodTemplateSpec template, PodSpec pod) {
     Map<String, String> labels = Absent.map(meta.getLabels());
     String nodeWright = Absent.text(labels.get(Keys.NAME));

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Builds the two kinds of ConfigMaps that we own (03 §10).
+/// Builds the two kinds of ConfigMaps that we own.
 public final class OurConfigMaps {
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -68,7 +68,7 @@ public final class OurConfigMaps {
         .build();
   }
 
-  /// The tag of the agent's image, else its digest (03 §10.2).
+  /// The tag of the agent's image, else its digest.
   static String agentVersion(String agentImage) {
     int at = agentImage.indexOf('@');
     String beforeDigest = at < 0 ? agentImage : agentImage.substring(0, at);

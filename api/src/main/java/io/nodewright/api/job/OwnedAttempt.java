@@ -8,7 +8,7 @@ import io.nodewright.engine.lifecycle.JobKey;
 /// @param jobUid UID of the Job that controls it; empty when it was taken from its Job
 /// @param key what it is for, by its own annotation and labels
 /// @param identified whether its package annotation can be read: if not, it tells nothing of its
-///   Job's progress (02 §4.21)
+///   Job's progress
 /// @param attempt what was seen of it
 public record OwnedAttempt(String jobUid, JobKey key, boolean identified, Attempt attempt) {
 

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.nodewright.api.Keys;
 import java.util.Optional;
 
-/// The NodeWright that owns what we create (03 §5).
+/// The NodeWright that owns what we create.
 ///
 /// @param name its name
 /// @param uid its UID
@@ -49,7 +49,7 @@ public record Owner(String name, String uid) {
     };
   }
 
-  /// Whose an object under a name of ours is (03 §11.1).
+  /// Whose an object under a name of ours is.
   public enum Claim {
     /// This NodeWright's.
     OURS,

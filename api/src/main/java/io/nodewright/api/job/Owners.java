@@ -6,7 +6,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.value.Absent;
 import java.util.Optional;
 
-/// Controller owners of objects (03 §5).
+/// Controller owners of objects.
 final class Owners {
 
   private Owners() {}

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The annotation `package` of Jobs and Pods: the full identity that labels may shorten (03 §4).
+/// The annotation `package` of Jobs and Pods: the full identity that labels may shorten.
 ///
 /// @param ref name and version
 /// @param nodeWright the owner's name
@@ -55,7 +55,7 @@ public record PackageIdentity(
     }
   }
 
-  /// The annotation's value: compact, members in the order of 03 §4.
+  /// The annotation's value: compact, members in a fixed order.
   public String json() {
     ObjectNode json = JSON.createObjectNode();
     json.put("name", ref.name());

@@ -7,7 +7,7 @@ import io.nodewright.engine.rollout.Taint;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The tolerations of every Pod of ours, in the order of 03 §7.
+/// The tolerations of every Pod of ours, in a fixed order.
 final class PodTolerations {
 
   private static final Taint LEGACY =

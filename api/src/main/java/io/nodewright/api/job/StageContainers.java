@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The containers of a package stage's Pod (03 §8): copy, work and check on the host, then one that
-/// ends well so that the Pod can.
+/// The containers of a package stage's Pod: copy, work and check on the host, then one that ends
+/// well so that the Pod can.
 final class StageContainers {
 
-  /// Only `/bin/sh`, `mkdir` and `cp` of the package's image; a repeat overwrites (03 §8.2).
+  /// Only `/bin/sh`, `mkdir` and `cp` of the package's image; a repeat overwrites.
   private static final String COPY =
       "set -e; dst=\"/root${SKYHOOK_DIR:?}\"; mkdir -p \"$dst\"; cp -R /skyhook-package/* \"$dst\"";
 
@@ -104,7 +104,7 @@ final class StageContainers {
         .build();
   }
 
-  /// The package's own first, so that the operator's win (03 §8.3).
+  /// The package's own first, so that the operator's win.
   private List<EnvVar> environment(StageJob stage) {
     List<EnvVar> all = new ArrayList<>();
     stage.spec().env().forEach(each -> all.add(JSON.readValue(each.definition(), EnvVar.class)));

@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Builds the Jobs of package stages, field by field as contract 03 §2 to §8 has them. Interrupt
-/// Jobs (03 §9) differ in nearly every field and get a builder of their own.
+/// Builds the Jobs of package stages. Interrupt Jobs differ in nearly every field and get a builder
+/// of their own.
 public final class StageJobs {
 
   private final JobSettings settings;

@@ -9,7 +9,7 @@ import java.time.Instant;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 
-/// Patches of a NodeWright's two conditions on a Node (01 §8.2, 02 §2.3).
+/// Patches of a NodeWright's two conditions on a Node.
 public final class ConditionPatches {
 
   private ConditionPatches() {}

@@ -85,7 +85,7 @@ final class MemberReader {
       case "interruptPending" -> interruptPending = flag(json);
       case SEQUENCE -> sequence(json);
       case CONFIG_DIGEST -> configDigest = string(json, field);
-      default -> unknown.put(field, raw(json)); // LR5
+      default -> unknown.put(field, raw(json));
     }
   }
 
@@ -135,7 +135,7 @@ final class MemberReader {
     return Math.max(0, json.getIntValue());
   }
 
-  /// Ours alone (02 §4.5): what somebody else may mean by that name is kept, never refused.
+  /// Ours alone: what somebody else may mean by that name is kept, never refused.
   private void sequence(JsonParser json) {
     boolean ours =
         json.currentToken() == JsonToken.VALUE_NUMBER_INT

@@ -202,7 +202,7 @@ public final class NodePatches {
     }
   }
 
-  /// The seen record with the changed members; the others stay as they are (LW2).
+  /// The seen record with the changed members; the others stay as they are.
   private static String merged(NodeEdit.PutRecords edit, NodeRecord seen) {
     SortedMap<PackageRef, PackageRecord> entries =
         switch (seen.state()) {

@@ -38,7 +38,7 @@ final class NodeStateReader {
   private NodeState whole(JsonParser json) {
     JsonToken first = json.nextToken();
     if (first == JsonToken.VALUE_NULL) {
-      return NodeState.EMPTY; // LR3
+      return NodeState.EMPTY;
     }
     if (first != JsonToken.START_OBJECT) {
       throw new Malformed("not a JSON object");

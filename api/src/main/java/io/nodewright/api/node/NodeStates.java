@@ -10,21 +10,21 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// The annotation `nodeState_<nw>` (02 §2.1).
+/// The annotation `nodeState_<nw>`.
 public final class NodeStates {
 
   static final JsonFactory JSON = new JsonFactory();
 
   private NodeStates() {}
 
-  /// Reads an annotation's text. `null` reads as empty (LR3); what 02 §4.21 calls malformed gives
-  /// [NodeState.Unreadable] with the first thing that is wrong.
+  /// Reads an annotation's text. `null` reads as empty; malformed text gives [NodeState.Unreadable]
+  /// with the first thing that is wrong.
   public static NodeState read(String text) {
     return new NodeStateReader(text).read();
   }
 
-  /// Writes a record so that equal records are equal texts: members by key, fields in the order of
-  /// 02 §2.1, then our own `sequence`, then what something newer wrote (LR5), no white space.
+  /// Writes a record so that equal records are equal texts: members by key, fields in upstream's
+  /// order, then our own `sequence`, then what something newer wrote, no white space.
   public static String write(NodeState.Known state) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Patches of a node's runtime-required taint (05 §13). They are made for the list as it was seen
-/// and touch no other taint: one that was added meanwhile stays, and where ours moved in the list a
-/// test fails and nothing changes.
+/// Patches of a node's runtime-required taint. They are made for the list as it was seen and touch
+/// no other taint: one that was added meanwhile stays, and where ours moved in the list a test
+/// fails and nothing changes.
 public final class TaintPatches {
 
   private static final String TAINTS = JsonPatch.pointer("spec", "taints");

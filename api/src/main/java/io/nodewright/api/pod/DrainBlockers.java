@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The annotation `drainBlocked_<nw>` of a node (04 §7.1).
+/// The annotation `drainBlocked_<nw>` of a node.
 public final class DrainBlockers {
 
   private static final JsonMapper JSON = new JsonMapper();

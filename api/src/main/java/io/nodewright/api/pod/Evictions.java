@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Evictions and deletions of pods, each of exactly the pod that was decided on (04 §6.3), and what
-/// a refused eviction says (04 §6.4).
+/// Evictions and deletions of pods, each of exactly the pod that was decided on, and what a refused
+/// eviction says.
 public final class Evictions {
 
   private static final int TOO_MANY_REQUESTS = 429;

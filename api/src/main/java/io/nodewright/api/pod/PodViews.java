@@ -23,7 +23,7 @@ public final class PodViews {
 
   private final String namespace;
 
-  /// @param namespace the operator's: package pods are told by it (ID4)
+  /// @param namespace the operator's: package pods are told by it
   public PodViews(String namespace) {
     this.namespace = namespace;
   }

@@ -1,5 +1,4 @@
-/// Pods on nodes that are emptied, their evictions, and what is recorded of those that stay
-/// (contract 04 §6, §7).
+/// Pods on nodes that are emptied, their evictions, and what is recorded of those that stay.
 @NullMarked
 package io.nodewright.api.pod;
 

@@ -6,8 +6,8 @@ import io.nodewright.api.value.Times;
 import io.nodewright.engine.status.Condition;
 import java.time.Instant;
 
-/// Conditions of a NodeWright (01 §4.3). A deprecated twin carries the group's prefix; `Transition`
-/// exists only as one.
+/// Conditions of a NodeWright. A deprecated twin carries the group's prefix; `Transition` exists
+/// only as one.
 final class Conditions {
 
   private Conditions() {}

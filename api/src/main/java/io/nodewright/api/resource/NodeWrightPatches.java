@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Patches of NodeWrights, each of exactly the version that was decided on. Metadata is merged, so
-/// that the spec stays as its author wrote it (01 §0).
+/// that the spec stays as its author wrote it.
 public final class NodeWrightPatches {
 
   private NodeWrightPatches() {}
@@ -36,7 +36,7 @@ public final class NodeWrightPatches {
         : Optional.empty();
   }
 
-  /// A merge patch that stamps the operator's version (01 §8.1).
+  /// A merge patch that stamps the operator's version.
   public static String stampVersion(Action.StampVersion action) {
     return metadata(
         action.seen(), Map.of("annotations", Map.of(Keys.OPERATOR_VERSION, action.version())));

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads NodeWrights (01 §2, §3, §8.1).
+/// Reads NodeWrights.
 public final class NodeWrightViews {
 
   /// Grace of a drain when the pod's own holds.
@@ -111,7 +111,7 @@ public final class NodeWrightViews {
     return percent == null ? new Budget.Unset() : new Budget.Percent(percent);
   }
 
-  /// The object's presence is the override; its member is true by default (01 §2).
+  /// The object's presence is the override; its member is true by default.
   private static ResetOnCompletion reset(@Nullable DeploymentPolicyOptions stored) {
     if (stored == null) {
       return ResetOnCompletion.BY_POLICY;

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads `spec.packages` (01 §3).
+/// Reads `spec.packages`.
 final class PackageSpecs {
 
   private final SpecProblems problems;
@@ -136,7 +136,7 @@ final class PackageSpecs {
         cpuRequest.get(), cpuLimit.get(), memoryRequest.get(), memoryLimit.get());
   }
 
-  /// A quantity; zero counts as not set (01 §3).
+  /// A quantity; zero counts as not set.
   private Optional<Amount> amount(String path, @Nullable String text) {
     if (text == null) {
       return Optional.empty();

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Reads DeploymentPolicies (01 §5.1). A policy that admission did not see may say nothing usable;
-/// it is then read as the most careful one: one node at a time.
+/// Reads DeploymentPolicies. A policy that admission did not see may say nothing usable; it is then
+/// read as the most careful one: one node at a time.
 public final class PolicyViews {
 
   private static final Budget ONE_NODE = new Budget.Count(1);

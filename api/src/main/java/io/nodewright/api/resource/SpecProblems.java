@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Collects what of a spec cannot be decoded, each with the path of its field (V26).
+/// Collects what of a spec cannot be decoded, each with the path of its field.
 final class SpecProblems {
 
   private final List<String> found = new ArrayList<>();

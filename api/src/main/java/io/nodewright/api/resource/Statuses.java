@@ -18,7 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The status of a NodeWright (01 §4.1), both ways. It is written as a whole.
+/// The status of a NodeWright, both ways. It is written as a whole.
 public final class Statuses {
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -66,7 +66,7 @@ public final class Statuses {
     return one.equals(other) || write(one).equals(write(other));
   }
 
-  /// The status as one JSON text, in the order of 01 §4.1; equal statuses are equal texts.
+  /// The status as one JSON text, in a fixed order; equal statuses are equal texts.
   public static String json(PublishedStatus status) {
     return JSON.writeValueAsString(write(status));
   }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// What a Job leaves that is taken away while it is at work. Its Pods hold its stage from then on
-/// (LX4), but only those that are seen: the watch of Pods may be behind that of Jobs, or broken.
+/// What a Job leaves that is taken away while it is at work. Its Pods hold its stage from then on,
+/// but only those that are seen: the watch of Pods may be behind that of Jobs, or broken.
 public final class LeftPods {
 
   /// By this label a Job's Pods are found, also those that were left without an owner.

@@ -7,8 +7,8 @@ import io.nodewright.engine.snapshot.ConfigMapView;
 import java.util.Optional;
 import java.util.Set;
 
-/// Which change wakes whose pass (02 §8). When in doubt, all: a pass too many costs little, a pass
-/// too few would wait for the next look.
+/// Which change wakes whose pass. When in doubt, all: a pass too many costs little, a pass too few
+/// would wait for the next look.
 public final class WakeRules {
 
   /// What a container waits for while all goes well.

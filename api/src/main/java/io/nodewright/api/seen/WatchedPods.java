@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The pods that decisions ask for: all those of nodes that are being emptied, and the protected
-/// ones of each NodeWright wherever they are (04 §5, §6). What evictions were answered is kept here
-/// too: the pods that were asked to go, and those that budgets refused.
+/// ones of each NodeWright wherever they are. What evictions were answered is kept here too: the
+/// pods that were asked to go, and those that budgets refused.
 public final class WatchedPods implements AutoCloseable {
 
   /// How long a watch may take to show what an answer told.

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import io.nodewright.api.Keys;
 import org.jspecify.annotations.Nullable;
 
-/// How a rollout goes through groups of nodes (01 §5); it has no status.
+/// How a rollout goes through groups of nodes; it has no status.
 @Group(Keys.GROUP)
 @Version(Keys.API_VERSION)
 @Plural("deploymentpolicies")

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.drainConfig` as stored (01 §2); durations are texts, which admission parses (V26).
+/// `spec.drainConfig` as stored; durations are texts, which admission parses.
 @Stored
 public record DrainConfig(
     @JsonPropertyDescription(

@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/// Strategy `exponential` as stored (01 §5.1).
+/// Strategy `exponential` as stored.
 @Stored
 public record ExponentialStrategy(
     @JsonPropertyDescription("Size of the first batch. Defaults to 1.") @Min(1)

@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.interruptionBudget` as stored (01 §2); at most one of the two is set (V1).
+/// `spec.interruptionBudget` as stored; at most one of the two is set.
 @Stored
 public record InterruptionBudget(
     @JsonPropertyDescription(

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import io.nodewright.api.Keys;
 import org.jspecify.annotations.Nullable;
 
-/// The resource that says what is done on which hosts (01 §1 to §4).
+/// The resource that says what is done on which hosts.
 @Group(Keys.GROUP)
 @Version(Keys.API_VERSION)
 @Stored

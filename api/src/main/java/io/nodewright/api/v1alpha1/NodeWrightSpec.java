@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// `spec` of a NodeWright as stored (01 §2); we never write it. Every field may be absent.
+/// `spec` of a NodeWright as stored; we never write it. Every field may be absent.
 @Stored
 public record NodeWrightSpec(
     @JsonPropertyDescription("Selects the nodes to manage. An empty selector matches every node.")

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// `status` of a NodeWright (01 §4.1), written as a whole.
+/// `status` of a NodeWright, written as a whole.
 @Stored
 public record NodeWrightStatus(
     @JsonPropertyDescription("Overall status of the rollout.") @Nullable String status,

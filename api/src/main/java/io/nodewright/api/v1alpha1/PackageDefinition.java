@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A package of `spec.packages` as stored (01 §3); its key in the map is its name.
+/// A package of `spec.packages` as stored; its key in the map is its name.
 @Stored
 public record PackageDefinition(
     @JsonPropertyDescription("Do not set. A package is named by its key in spec.packages.")

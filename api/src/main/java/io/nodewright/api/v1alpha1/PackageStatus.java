@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
-/// What a node records of a package, as copied into the status (01 §4.1).
+/// What a node records of a package, as copied into the status.
 @Stored
 public record PackageStatus(
     @JsonPropertyDescription("Package name.") @Required @Nullable String name,

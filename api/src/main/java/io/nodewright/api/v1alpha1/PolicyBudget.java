@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/// A budget of a DeploymentPolicy as stored (01 §5.1); exactly one of the two is set (V30).
+/// A budget of a DeploymentPolicy as stored; exactly one of the two is set.
 @Stored
 public record PolicyBudget(
     @JsonPropertyDescription(

@@ -1,6 +1,6 @@
 package io.nodewright.api.v1alpha1;
 
-/// The shape of a Kubernetes quantity as the schema checks it (01 §0).
+/// The shape of a Kubernetes quantity as the schema checks it.
 final class QuantityText {
 
   static final String PATTERN =

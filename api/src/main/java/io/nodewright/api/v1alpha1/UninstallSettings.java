@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
-/// `uninstall` of a package as stored (01 §3).
+/// `uninstall` of a package as stored.
 @Stored
 public record UninstallSettings(
     @JsonPropertyDescription(

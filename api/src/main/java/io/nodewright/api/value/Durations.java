@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Go's durations, such as `1h30m` (01 §0).
+/// Go's durations, such as `1h30m`.
 public final class Durations {
 
   private static final Pattern PAIR =

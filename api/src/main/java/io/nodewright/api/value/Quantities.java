@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Kubernetes quantities, compared as numbers (01 §0). Read here and not by fabric8, whose numbers
-/// are rounded: `1Ei` must equal the same amount written out, or a Job never matches its spec.
+/// Kubernetes quantities, compared as numbers. Read here and not by fabric8, whose numbers are
+/// rounded: `1Ei` must equal the same amount written out, or a Job never matches its spec.
 public final class Quantities {
 
   private static final Pattern QUANTITY =

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Label selectors (01 §0).
+/// Label selectors.
 public final class Selectors {
 
   private Selectors() {}

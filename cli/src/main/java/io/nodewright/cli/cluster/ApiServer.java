@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Requests to the API server, each as one call. Reads and patches alone: there is no way here to
-/// create, replace or delete (contract 07 §11).
+/// create, replace or delete.
 public final class ApiServer implements AutoCloseable {
 
   /// The content type of a merge patch.

@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Finds the cluster and the credentials as kubectl does (contract 07 §3): `--kubeconfig`, the
-/// files of `KUBECONFIG`, the one at home, the service account of the Pod. Nothing else in the
-/// environment says which cluster is meant: the library by itself would take `KUBERNETES_MASTER`
-/// for more than the kubeconfig.
+/// Finds the cluster and the credentials as kubectl does: `--kubeconfig`, the files of
+/// `KUBECONFIG`, the one at home, the service account of the Pod. Nothing else in the environment
+/// says which cluster is meant: the library by itself would take `KUBERNETES_MASTER` for more than
+/// the kubeconfig.
 final class Connection {
 
   private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");

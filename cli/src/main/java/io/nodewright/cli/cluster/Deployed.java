@@ -20,8 +20,8 @@ public record Deployed(String namespace, String version, SortedMap<String, Strin
     environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
   }
 
-  /// Whether a Deployment with the label of controller managers is an operator of ours (contract 07
-  /// §5): by name, or by two variables of its container, which nobody else has.
+  /// Whether a Deployment with the label of controller managers is an operator of ours: by name, or
+  /// by two variables of its container, which nobody else has.
   static boolean isOurs(JsonNode deployment) {
     JsonNode labels = deployment.path("metadata").path("labels");
     return ourName(labels.path("app.kubernetes.io/part-of").stringValue(""))

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
-/// Prints logs of containers, one after the other or as they come (C30).
+/// Prints logs of containers, one after the other or as they come.
 public final class LogStream {
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(500);

@@ -44,12 +44,11 @@ public final class NodeWrights {
 
   /// The NodeWright of that name.
   ///
-  /// @throws Failure CE4 when there is none
+  /// @throws Failure when there is none
   public NodeWrightView get(String name) {
     return find(name).orElseThrow(() -> missing(name));
   }
 
-  /// CE4.
   public static Failure missing(String name) {
     return new Failure("nodewright \"" + name + "\" not found");
   }
@@ -67,7 +66,7 @@ public final class NodeWrights {
     }
   }
 
-  /// The NodeWright of that name, or why it is not known (C11).
+  /// The NodeWright of that name, or why it is not known.
   public Look look(String name) {
     try {
       return find(name).<Look>map(Look.Found::new).orElseGet(Look.Gone::new);
@@ -81,7 +80,7 @@ public final class NodeWrights {
 
   /// The status of that NodeWright as it is stored.
   ///
-  /// @throws Failure CE4 when there is none
+  /// @throws Failure when there is none
   public Stored stored(String name) {
     try {
       JsonNode whole = api.json(PATH + "/" + ApiServer.encoded(name));
@@ -124,7 +123,7 @@ public final class NodeWrights {
     return all;
   }
 
-  /// Sets an annotation; last write wins, for it is one key (contract 07 §11).
+  /// Sets an annotation; last write wins, for it is one key.
   public void annotate(String name, String key, String value) {
     ObjectNode patch = Documents.object();
     patch.putObject("metadata").putObject("annotations").put(key, value);

@@ -2,7 +2,7 @@ package io.nodewright.cli.cluster;
 
 import io.nodewright.engine.lifecycle.Version;
 
-/// Versions of operators as text (contract 07 §6).
+/// Versions of operators as text.
 public final class OperatorVersion {
 
   private OperatorVersion() {}

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// Where the operator is (contract 07 §5). Looked for when first asked, once.
+/// Where the operator is. Looked for when first asked, once.
 public final class Operators {
 
   private static final String DEFAULT = "nodewright";
@@ -42,7 +42,7 @@ public final class Operators {
 
   /// Its Deployment.
   ///
-  /// @throws Failure CE3, or why it cannot be read
+  /// @throws Failure if it is not found or cannot be read
   public Deployed required() {
     Found known = found();
     if (!known.deployments().isEmpty()) {
@@ -65,7 +65,7 @@ public final class Operators {
     return known;
   }
 
-  /// The table of contract 07 §5, in its order.
+  /// Tries each source in order of precedence.
   private Found discover() {
     if (!given.isEmpty()) {
       return new Found(given, readableIn(given)); // step 0
@@ -75,7 +75,7 @@ public final class Operators {
       return new Found(DEFAULT, usual); // step 1
     }
     List<Deployed> legacy = readableIn(LEGACY);
-    if (!legacy.isEmpty()) { // step 2, CN1
+    if (!legacy.isEmpty()) {
       console.note(
           "operator found in legacy namespace \"skyhook\"; new installs default to"
               + " \"nodewright\" (pass --namespace skyhook to hide this note)");
@@ -97,7 +97,7 @@ public final class Operators {
       return new Found(DEFAULT, List.of());
     }
     String first = byNamespace.firstKey();
-    if (byNamespace.size() > 1) { // CW1
+    if (byNamespace.size() > 1) {
       console.warning(
           "operators found in several namespaces (%s); using \"%s\""
               .formatted(String.join(", ", byNamespace.keySet()), first));

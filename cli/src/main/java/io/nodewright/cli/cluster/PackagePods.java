@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/// Finds the pods of a package (contract 07 §10.10).
+/// Finds the pods of a package.
 public final class PackagePods {
 
   private static final String COPY = "-init";

@@ -4,14 +4,14 @@ import io.nodewright.api.Keys;
 import io.nodewright.cli.console.Failure;
 import tools.jackson.databind.JsonNode;
 
-/// Looks whether the cluster serves our group (contract 07 §4).
+/// Looks whether the cluster serves our group.
 public final class Preflight {
 
   private Preflight() {}
 
   /// Passes, or says why not.
   ///
-  /// @throws Failure CE1, CE2, or the API server's own
+  /// @throws Failure if the API is not served or cannot be reached
   public static void check(ApiServer api) {
     boolean ours = false;
     boolean legacy = false;
@@ -32,6 +32,6 @@ public final class Preflight {
                 + "; upgrade the operator to a NodeWright-capable version to use this CLI" // CE1
             : "this cluster does not serve "
                 + Keys.GROUP
-                + "; is the NodeWright operator installed?"); // CE2
+                + "; is the NodeWright operator installed?");
   }
 }

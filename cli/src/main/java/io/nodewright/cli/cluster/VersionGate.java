@@ -3,12 +3,12 @@ package io.nodewright.cli.cluster;
 import io.nodewright.cli.console.Console;
 import io.nodewright.cli.console.Failure;
 
-/// Refuses commands that an older operator would ignore (contract 07 §6).
+/// Refuses commands that an older operator would ignore.
 public final class VersionGate {
 
   private VersionGate() {}
 
-  /// Passes, warns (CW2) or refuses (CE5).
+  /// Passes, warns or refuses.
   ///
   /// @param command as the user has named it
   /// @param lowest operator that honours it
@@ -22,11 +22,10 @@ public final class VersionGate {
     }
     console.detail("operator version: " + (version.isEmpty() ? "unknown" : version));
     if (version.isEmpty()) {
-      console.warning(
-          "operator version unknown; %s needs %s or later".formatted(command, lowest)); // CW2
+      console.warning("operator version unknown; %s needs %s or later".formatted(command, lowest));
     } else if (OperatorVersion.lower(version, lowest)) {
       throw new Failure(
-          "\"%s\" needs operator %s or later, found %s".formatted(command, lowest, version)); // CE5
+          "\"%s\" needs operator %s or later, found %s".formatted(command, lowest, version));
     }
   }
 

@@ -2,7 +2,7 @@ package io.nodewright.cli.command;
 
 import picocli.CommandLine.Option;
 
-/// `--abandon-uninstall` (contract 07 §10.11).
+/// `--abandon-uninstall`.
 final class AbandonFlag {
 
   @Option(

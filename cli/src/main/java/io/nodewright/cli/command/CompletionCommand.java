@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// `completion` (contract 07 §16).
+/// `completion`.
 @Command(
     name = "completion",
     description = {

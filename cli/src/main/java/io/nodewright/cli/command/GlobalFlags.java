@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 
-/// The flags of every command, before or after its name (contract 07 §3, C2).
+/// The flags of every command, before or after its name.
 final class GlobalFlags {
 
   @Option(

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `node ignore`, `node unignore` (contract 07 §10.8).
+/// `node ignore`, `node unignore`.
 abstract class IgnoreCommand implements Callable<Integer> {
 
   private final Session session;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `pause`, `resume`, `disable`, `enable` (contract 07 §10.2).
+/// `pause`, `resume`, `disable`, `enable`.
 abstract class LifecycleCommand implements Callable<Integer> {
 
   private final Session session;
@@ -121,7 +121,7 @@ abstract class LifecycleCommand implements Callable<Integer> {
     }
     String held = verb.stillHeld(nodeWright);
     if (!held.isEmpty()) {
-      session.console().note("nodewright \"%s\" is still %s".formatted(name, held)); // CN2
+      session.console().note("nodewright \"%s\" is still %s".formatted(name, held));
     }
     session.conclude(report, verb.word(), name);
     return 0;

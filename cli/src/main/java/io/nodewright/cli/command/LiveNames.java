@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/// Names that the cluster knows, for a shell that waits for them (contract 07 §16): what has come
-/// in time counts, and a cluster that does not answer is nothing to tell of.
+/// Names that the cluster knows, for a shell that waits for them: what has come in time counts, and
+/// a cluster that does not answer is nothing to tell of.
 final class LiveNames {
 
-  /// How long the cluster, or a credential plugin, may let us wait (C36). Only the time in which
-  /// this program has nothing to do counts: on a busy computer its own start alone can take longer.
+  /// How long the cluster, or a credential plugin, may let us wait. Only the time in which this
+  /// program has nothing to do counts: on a busy computer its own start alone can take longer.
   private static final Duration PATIENCE = Duration.ofMillis(1800);
 
   /// How long all of it may take, whoever is slow.

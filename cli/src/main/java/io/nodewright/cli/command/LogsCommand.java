@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `package logs` (contract 07 §10.10).
+/// `package logs`.
 @Command(
     name = "logs",
     description = {
@@ -74,7 +74,7 @@ final class LogsCommand implements Callable<Integer> {
     if (session.format().document()) {
       throw new Failure(
           "invalid output format \"%s\": expected table, json, yaml or wide; logs are text: use table"
-              .formatted(session.format().word())); // CE8
+              .formatted(session.format().word()));
     }
     if (tail < -1) {
       throw new UsageFailure("invalid --tail \"" + tail + "\": expected -1 or more");
@@ -112,7 +112,6 @@ final class LogsCommand implements Callable<Integer> {
     };
   }
 
-  /// CE16.
   private static String missing(String packageName, String nodeWright) {
     return ("no pods found for package \"%s\" of nodewright \"%s\"; finished Jobs are kept only for a"
             + " while, and logs on the host are under <agentLogRoot>/%s on the node")

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `node list` (contract 07 §8.1).
+/// `node list`.
 @Command(
     name = "list",
     description = "List the nodes that a NodeWright selects or has state on.",

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `node reset` (contract 07 §10.7).
+/// `node reset`.
 @Command(
     name = "reset",
     description = {

@@ -33,7 +33,7 @@ final class NodeResets {
                   java.util.stream.Stream.of(
                       ("could not read nodewright \"%s\": %s; keeping cordon annotations, run the"
                               + " reset again later")
-                          .formatted(nodeWright, why)), // CW5
+                          .formatted(nodeWright, why)),
                   warnings.stream())
               .toList();
     };

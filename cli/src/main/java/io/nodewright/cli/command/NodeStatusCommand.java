@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `node status` (contract 07 §8.2).
+/// `node status`.
 @Command(
     name = "status",
     description = {

@@ -6,7 +6,7 @@ import io.nodewright.cli.nodes.ResourceKind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// `--nodewright`, and its older name (contract 07 §14, C31).
+/// `--nodewright`, and its older name.
 final class NodeWrightFlag {
 
   @Option(
@@ -21,7 +21,7 @@ final class NodeWrightFlag {
   /// Its value; empty when it was not given.
   String value(Console console) {
     if (skyhook != null) {
-      console.say("Flag --skyhook is deprecated, use --nodewright instead"); // CD1
+      console.say("Flag --skyhook is deprecated, use --nodewright instead");
       if (nodewright != null && !nodewright.equals(skyhook)) {
         throw new UsageFailure("--nodewright and --skyhook have different values");
       }
@@ -30,7 +30,7 @@ final class NodeWrightFlag {
     return nodewright == null ? "" : ResourceKind.NODEWRIGHT.strip(nodewright);
   }
 
-  /// Its value, which has to be given (CE17).
+  /// Its value, which has to be given.
   String required(Console console) {
     String value = value(console);
     if (value.isEmpty()) {

@@ -3,7 +3,7 @@ package io.nodewright.cli.command;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.engine.lifecycle.NodeState;
 
-/// `<name>[:<version>]` (CE10).
+/// `<name>[:<version>]`.
 ///
 /// @param name of the package
 /// @param version of it; empty for all
@@ -14,8 +14,7 @@ record PackageArgument(String name, String version) {
     String name = colon < 0 ? text : text.substring(0, colon);
     String version = colon < 0 ? "" : text.substring(colon + 1);
     if (name.isBlank() || (colon >= 0 && version.isBlank())) {
-      throw new Failure(
-          "invalid --package \"" + text + "\": expected <name> or <name>:<version>"); // CE10
+      throw new Failure("invalid --package \"" + text + "\": expected <name> or <name>:<version>");
     }
     return new PackageArgument(name, version);
   }

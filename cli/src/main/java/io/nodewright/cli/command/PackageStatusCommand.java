@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `package status` (contract 07 §8.3).
+/// `package status`.
 @Command(
     name = "status",
     description = "Show a package's stage and state on each node.",

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `deployment-policy reset` (contract 07 §10.5).
+/// `deployment-policy reset`.
 @Command(
     name = "reset",
     description = {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `package rerun` (contract 07 §10.9).
+/// `package rerun`.
 @Command(
     name = "rerun",
     description = {
@@ -146,7 +146,7 @@ final class RerunCommand implements Callable<Integer> {
     };
   }
 
-  /// CE18, before anything is written.
+  /// Checked before anything is written.
   private static void refuseUninstalls(List<SeenNode> targets, NodeChange change) {
     for (SeenNode node : targets) {
       if (change.step(node) instanceof Step.Refuse refuse) {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `reset` (contract 07 §10.3).
+/// `reset`.
 @Command(
     name = "reset",
     description = {
@@ -191,7 +191,7 @@ final class ResetCommand implements Callable<Integer> {
     return 1;
   }
 
-  /// One that cannot be read has told no version: the gate goes on to the Deployment's (§6).
+  /// One that cannot be read has told no version: the gate goes on to the Deployment's.
   private static String stamped(Look look) {
     return switch (look) {
       case Look.Found(NodeWrightView view) -> view.operatorVersion();

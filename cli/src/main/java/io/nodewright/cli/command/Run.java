@@ -16,8 +16,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// Runs one command line and turns what comes out of it into lines and an exit code (contract 07
-/// §9): never a stack trace.
+/// Runs one command line and turns what comes out of it into lines and an exit code: never a stack
+/// trace.
 public final class Run {
 
   private final Session session;
@@ -109,7 +109,7 @@ public final class Run {
 
   private int usage(String error, CommandLine command) {
     console.error(error);
-    console.say("Usage: " + command.getHelp().synopsis(0).strip()); // CE17: then the usage line
+    console.say("Usage: " + command.getHelp().synopsis(0).strip()); // Then the usage line
     return 1;
   }
 

@@ -67,7 +67,7 @@ public final class Session implements AutoCloseable {
     return build;
   }
 
-  /// The output form that is asked for (CE8).
+  /// The output form that is asked for.
   Format format() {
     return Format.of(flags.output());
   }
@@ -133,7 +133,6 @@ public final class Session implements AutoCloseable {
     return known;
   }
 
-  /// Contract 07 §6.
   void gate(String command, String lowest, String stamped) {
     VersionGate.check(command, lowest, stamped, operators(), console);
   }
@@ -170,7 +169,7 @@ public final class Session implements AutoCloseable {
     Documents.print(console, format(), document);
   }
 
-  /// The nodes that patterns choose, for a command that reads: what chooses nothing is said (CW3).
+  /// The nodes that patterns choose, for a command that reads: what chooses nothing is said.
   Set<String> chosen(NodePatterns patterns, Set<String> nodes) {
     NodePatterns.Chosen chosen = patterns.choose(nodes);
     chosen.unmatched().forEach(each -> console.warning("no node matches \"" + each + "\""));
@@ -190,7 +189,7 @@ public final class Session implements AutoCloseable {
     return incomplete;
   }
 
-  /// Checks the number of arguments (CE17).
+  /// Checks the number of arguments.
   static List<String> exactly(List<String> arguments, int count) {
     if (arguments.size() != count) {
       throw new UsageFailure(

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/// The commands as a tree (contract 07 §2).
+/// The commands as a tree.
 public final class Tree {
 
   private Tree() {}

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `update-state` (contract 07 §10.4).
+/// `update-state`.
 @Command(
     name = "update-state",
     description = {
@@ -71,7 +71,7 @@ final class UpdateStateCommand implements Callable<Integer> {
     this.session = session;
   }
 
-  /// The checks of contract 07 §10.4, in their order.
+  /// Validates the request.
   @Override
   public Integer call() {
     Session.exactly(arguments, ARGUMENTS);
@@ -80,10 +80,10 @@ final class UpdateStateCommand implements Callable<Integer> {
     Stage stage = Words.stage(arguments.get(3), Words.STAGES); // 1
     StageState state = Words.state(arguments.get(4)); // 2
     if (!names.isEmpty() && !selector.isEmpty()) {
-      throw new Failure("--node and --selector cannot be combined"); // 3, CE12
+      throw new Failure("--node and --selector cannot be combined");
     }
     if (add && names.isEmpty() && selector.isEmpty()) {
-      throw new Failure("--add needs --node or --selector"); // 4, CE13
+      throw new Failure("--add needs --node or --selector");
     }
     NodeWrightView nodeWright = session.nodeWrights().get(name); // 5
     PackageSpec spec = nodeWright.spec().packages().get(arguments.get(1)); // 6
@@ -91,7 +91,7 @@ final class UpdateStateCommand implements Callable<Integer> {
       throw Words.notInSpec(arguments.get(1), arguments.get(2), name);
     }
     session.gate("update-state", Session.STATE_MAP, nodeWright.operatorVersion());
-    if (!nodeWright.paused()) { // 7, CW6
+    if (!nodeWright.paused()) {
       session
           .console()
           .warning(
@@ -129,7 +129,7 @@ final class UpdateStateCommand implements Callable<Integer> {
         if (!nodes.containsKey(each)) {
           session.markIncomplete();
           report.skipped(each, "does not exist");
-          session.console().warning("node \"" + each + "\": does not exist; skipped"); // CW7
+          session.console().warning("node \"" + each + "\": does not exist; skipped");
         }
       }
       nodes.keySet().retainAll(new TreeSet<>(names));

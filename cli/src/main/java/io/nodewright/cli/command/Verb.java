@@ -4,7 +4,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.List;
 
-/// The four lifecycle verbs (contract 07 §10.2).
+/// The four lifecycle verbs.
 enum Verb {
   PAUSE("pause", Keys.PAUSE, true, "paused"),
   RESUME("resume", Keys.PAUSE, false, "resumed"),
@@ -76,7 +76,7 @@ enum Verb {
     };
   }
 
-  /// The hold that stays when this one goes; empty for none (CN2).
+  /// The hold that stays when this one goes; empty for none.
   String stillHeld(NodeWrightView nodeWright) {
     return switch (this) {
       case RESUME -> nodeWright.disabled() ? "disabled" : "";

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `version` (contract 07 §10.1).
+/// `version`.
 @Command(
     name = "version",
     description = "Print the plugin and operator versions.",

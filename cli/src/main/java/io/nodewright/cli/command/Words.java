@@ -7,10 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Stages, states and packages as words of a command line (CE11, CE14).
+/// Stages, states and packages as words of a command line.
 final class Words {
 
-  /// All stages in the contract's order.
+  /// All stages, in display order.
   static final List<Stage> STAGES =
       List.of(
           Stage.APPLY,
@@ -21,7 +21,7 @@ final class Words {
           Stage.UNINSTALL,
           Stage.UNINSTALL_INTERRUPT);
 
-  /// All states in the contract's order.
+  /// All states, in display order.
   static final List<StageState> STATES =
       List.of(
           StageState.COMPLETE,
@@ -59,7 +59,6 @@ final class Words {
                                 .collect(Collectors.joining(", ")))));
   }
 
-  /// CE14.
   static Failure notInSpec(String packageName, String version, String nodeWright) {
     String shown = version.isEmpty() ? packageName : packageName + ":" + version;
     return new Failure(

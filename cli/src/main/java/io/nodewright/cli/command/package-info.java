@@ -1,4 +1,4 @@
-/// The commands (contract 07 §2, §10): parse, read, plan, show, confirm, write.
+/// The commands: parse, read, plan, show, confirm, write.
 @NullMarked
 package io.nodewright.cli.command;
 

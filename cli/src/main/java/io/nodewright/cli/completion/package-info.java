@@ -1,4 +1,4 @@
-/// Shell completion, with the names that are in the cluster (contract 07 §16).
+/// Shell completion, with the names that are in the cluster.
 @NullMarked
 package io.nodewright.cli.completion;
 

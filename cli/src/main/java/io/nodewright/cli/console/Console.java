@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// The three streams of a run. Stdout carries results and nothing else (C28).
+/// The three streams of a run. Stdout carries results and nothing else.
 public final class Console {
 
   /// Control characters other than tab and newline, and bidirectional overrides.
@@ -96,10 +96,10 @@ public final class Console {
     }
   }
 
-  /// Asks whether to go on (C26).
+  /// Asks whether to go on.
   ///
   /// @throws Told with 0 when declined
-  /// @throws Failure CE9 when there is nobody to answer
+  /// @throws Failure when there is nobody to answer
   public void confirm() {
     out.flush();
     err.print("Continue? [y/N]: ");
@@ -142,7 +142,7 @@ public final class Console {
       detail("stdin cannot be read: " + e.getMessage());
     }
     say(""); // the prompt has no line end
-    throw new Failure("confirmation required: run again with --confirm"); // CE9
+    throw new Failure("confirmation required: run again with --confirm");
   }
 
   /// Keeps text from a cluster or a step from controlling the terminal. JSON and YAML strings use

@@ -1,6 +1,6 @@
 package io.nodewright.cli.console;
 
-/// Ends a command with one line `Error: …` and exit code 1 (contract 07 §9, §13).
+/// Ends a command with one line `Error: …` and exit code 1.
 public class Failure extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -2,7 +2,7 @@ package io.nodewright.cli.console;
 
 import java.util.Locale;
 
-/// The output forms (contract 07 §8).
+/// The output forms.
 public enum Format {
   TABLE,
   WIDE,
@@ -12,15 +12,14 @@ public enum Format {
 
   /// Reads the value of `--output`; lower case only.
   ///
-  /// @throws Failure CE8
+  /// @throws Failure if the format is unknown
   public static Format of(String text) {
     for (Format each : values()) {
       if (each.word().equals(text)) {
         return each;
       }
     }
-    throw new Failure(
-        "invalid output format \"" + text + "\": expected table, json, yaml or wide"); // CE8
+    throw new Failure("invalid output format \"" + text + "\": expected table, json, yaml or wide");
   }
 
   /// As on the command line.

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Rows under headings (contract 07 §8): columns as wide as their widest cell, two spaces between
-/// them, none at a line's end.
+/// Rows under headings: columns as wide as their widest cell, two spaces between them, none at a
+/// line's end.
 public final class Table {
 
   private static final String GAP = "  ";

@@ -1,7 +1,6 @@
 package io.nodewright.cli.console;
 
-/// Ends a command whose errors have been printed already, line by line (contract 07 §9, partial
-/// failure).
+/// Ends a command whose errors have been printed already, line by line (partial failure).
 public final class Told extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -1,5 +1,5 @@
 /// What people and programs read: tables, documents, sentences, questions. Results go to stdout,
-/// all else to stderr (contract 07 §8, §9). Nothing here knows of a cluster.
+/// all else to stderr. Nothing here knows of a cluster.
 @NullMarked
 package io.nodewright.cli.console;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Starts the batches of a NodeWright over, in its status (contract 07 §10.3, §10.5).
+/// Starts the batches of a NodeWright over, in its status.
 ///
 /// @param status as stored
 /// @param order whether the order of nodes starts over too

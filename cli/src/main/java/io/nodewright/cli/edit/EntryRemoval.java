@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Removes what a node remembers of one package (`reset --package`, `package rerun`; contract 07
-/// §10.3, §10.9). Other entries stay as they are.
+/// Removes what a node remembers of one package (`reset --package`, `package rerun`). Other entries
+/// stay as they are.
 ///
 /// @param nodeWright its name
 /// @param packageName the package
@@ -25,7 +25,6 @@ public record EntryRemoval(String nodeWright, String packageName, String version
     };
   }
 
-  /// CW4.
   static Step unreadable(SeenNode node, String nodeWright) {
     return new Step.Skip(
         "malformed state",

@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Sets a package back to a stage (`package rerun --stage`, contract 07 §10.9).
+/// Sets a package back to a stage (`package rerun --stage`).
 ///
 /// @param nodeWright its name
 /// @param spec the package
@@ -34,7 +34,7 @@ public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) imple
       if (entry.inUninstallCycle()) {
         return new Step.Refuse(
             "node \"%s\": package \"%s\" is being uninstalled (stage %s); --stage cannot be used"
-                .formatted(node.name(), spec.name(), entry.stage().word())); // CE18
+                .formatted(node.name(), spec.name(), entry.stage().word()));
       }
     }
     PackageRecord old = all.get(spec.ref());

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Sets one entry (`update-state`, contract 07 §10.4).
+/// Sets one entry (`update-state`).
 ///
 /// @param nodeWright its name
 /// @param selector of its nodes
@@ -69,7 +69,7 @@ public record EntryUpdate(
       return new Step.Skip(
           "already has an entry",
           "node \"%s\" already has an entry for %s; skipped".formatted(node.name(), shown()),
-          true); // CW8
+          true);
     }
     boolean owes = spec.interrupt() instanceof Interrupt.Of && stage.before(Stage.POST_INTERRUPT);
     PackageRecord next =

@@ -6,7 +6,7 @@ import io.nodewright.cli.console.Documents;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Sets or removes the label `ignore` (contract 07 §10.8).
+/// Sets or removes the label `ignore`.
 ///
 /// @param ignored whether the node is to be ignored
 public record IgnoreLabel(boolean ignored) implements NodeChange {
@@ -28,7 +28,7 @@ public record IgnoreLabel(boolean ignored) implements NodeChange {
     List<String> notes =
         ignored && node.unschedulable()
             ? List.of("node \"%s\" is cordoned; ignoring it does not uncordon it".formatted(name))
-            : List.of(); // CN4
+            : List.of();
     return new Step.Change(
         patch,
         "node \"%s\": %s label %s"

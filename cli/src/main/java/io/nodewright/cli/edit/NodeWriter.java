@@ -14,9 +14,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Makes a change on nodes, up to ten at once, and tells of each in the order of their names
-/// (contract 07 §11). A patch names the version that it was worked out from; on a conflict the node
-/// is read again and the change is worked out anew.
+/// Makes a change on nodes, up to ten at once, and tells of each in the order of their names. A
+/// patch names the version that it was worked out from; on a conflict the node is read again and
+/// the change is worked out anew.
 public final class NodeWriter {
 
   private static final int AT_ONCE = 10;

@@ -6,7 +6,7 @@ import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// What a writing command came to: the result object of contract 07 §9.
+/// The result of a command that changes the cluster.
 public final class Report {
 
   private record Reason(String node, String text) {}

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Forgets what a node remembers of a NodeWright (contract 07 §10.3).
+/// Forgets what a node remembers of a NodeWright.
 public final class Reset implements NodeChange {
 
   private static final String CORDON = Keys.cordon("");
@@ -61,7 +61,7 @@ public final class Reset implements NodeChange {
       if (node.unschedulable() && !otherwiseHeld(node)) {
         notes.add(
             "node \"%s\" stays cordoned; run kubectl uncordon once nothing else holds it"
-                .formatted(node.name())); // CN3
+                .formatted(node.name()));
       }
     } else if (node.annotations().containsKey(Keys.cordon(nodeWright))) {
       done += " (cordon kept)";
@@ -75,7 +75,7 @@ public final class Reset implements NodeChange {
         && switch (look) {
           case Look.Found(var view) -> !view.spec().nodeSelector().matches(node.labels());
           case Look.Gone _ -> true;
-          case Look.Unreadable _ -> false; // CW5
+          case Look.Unreadable _ -> false;
         };
   }
 

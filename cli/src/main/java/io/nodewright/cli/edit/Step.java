@@ -31,7 +31,6 @@ public sealed interface Step {
   /// @param error the line
   record Refuse(String error) implements Step {}
 
-  /// CW7.
   static Skip skipped(String node, String reason) {
     return new Skip(reason, "node \"%s\": %s; skipped".formatted(node, reason), true);
   }

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Keeps an uninstall that is under way from being cut short (contract 07 §10.11): an absent entry
-/// reads as "uninstalled".
+/// Keeps an uninstall that is under way from being cut short: an absent entry reads as
+/// "uninstalled".
 public final class UninstallGuard {
 
   private final String nodeWright;
@@ -39,8 +39,8 @@ public final class UninstallGuard {
 
   /// Looks at all targets before the first write.
   ///
-  /// @return warnings (CW9) of what is abandoned
-  /// @throws Failure CE15, for the first package that is being uninstalled somewhere
+  /// @return warnings of what is abandoned
+  /// @throws Failure for the first package that is being uninstalled somewhere
   public List<String> check(Collection<SeenNode> nodes) {
     TreeMap<String, SortedMap<String, SortedSet<String>>> found = new TreeMap<>();
     List<String> warnings = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class UninstallGuard {
         warnings.add(
             ("node \"%s\": package \"%s\" is being uninstalled (stage %s); this abandons the"
                     + " uninstall and what it left on the host")
-                .formatted(node.name(), entry.ref().name(), entry.stage().word())); // CW9
+                .formatted(node.name(), entry.ref().name(), entry.stage().word()));
       }
     }
     if (!abandon && !found.isEmpty()) {
@@ -93,7 +93,6 @@ public final class UninstallGuard {
     };
   }
 
-  /// CE15.
   private static String refusal(String packageName, SortedMap<String, SortedSet<String>> byStage) {
     long count = byStage.values().stream().flatMap(Collection::stream).distinct().count();
     String where =

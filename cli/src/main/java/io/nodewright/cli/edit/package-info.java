@@ -1,5 +1,5 @@
 /// What is changed: the text of a patch as a function of the object that was read, and the writing
-/// with its conditions and tries (contract 07 §10, §11).
+/// with its conditions and tries.
 @NullMarked
 package io.nodewright.cli.edit;
 

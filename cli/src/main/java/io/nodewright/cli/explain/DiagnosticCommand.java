@@ -34,7 +34,10 @@ public final class DiagnosticCommand {
       case WAITS_FOR_CORDON,
           WAITS_FOR_PODS_TO_BE_SEEN,
           WAITS_FOR_PROTECTED_PODS,
-          DRAINING, POD_PENDING, POD_STUCK_TERMINATING, LEFTOVER_POD,
+          DRAINING,
+          POD_PENDING,
+          POD_STUCK_TERMINATING,
+          LEFTOVER_POD,
           DRAIN_TIMED_OUT ->
           "kubectl get pods -A --field-selector spec.nodeName=" + node;
       case DRAIN_BLOCKED -> "kubectl get poddisruptionbudgets -A";

@@ -45,8 +45,11 @@ public final class Explanation {
         new FleetReading(
             api,
             namespace,
-            agentImage -> OperatorEnvironment.read(
-                deployed == null ? new java.util.TreeMap<>() : deployed.environment(), version, agentImage)));
+            agentImage ->
+                OperatorEnvironment.read(
+                    deployed == null ? new java.util.TreeMap<>() : deployed.environment(),
+                    version,
+                    agentImage)));
   }
 
   /// A verdict on a package, a node or a NodeWright as a whole.
@@ -105,17 +108,30 @@ public final class Explanation {
         wanted.isEmpty()
             ? first
             : engine.decide(reading.withPods(seen, wanted, now), nodeWright, now);
-    HeldNodes stored = HeldNodes.of(nodeWright(nodeWright).map(NodeWrightView::status).orElse(PublishedStatus.NONE));
-    return decision.verdicts().stream().map(each -> new Finding(nodeWright, completed(each, stored))).toList();
+    HeldNodes stored =
+        HeldNodes.of(
+            nodeWright(nodeWright).map(NodeWrightView::status).orElse(PublishedStatus.NONE));
+    return decision.verdicts().stream()
+        .map(each -> new Finding(nodeWright, completed(each, stored)))
+        .toList();
   }
 
   /// Adds what only the operator can know: start times, and requests that the API server rejected.
   private static Verdict completed(Verdict wait, HeldNodes stored) {
     boolean configMap = wait.reason() == Reason.WAITS_FOR_CONFIG_MAP;
-    if (!configMap && wait.reason() != Reason.STARTING) { return stored.dated(wait, wait.since()); }
-    return stored.find(Reason.NAME_TAKEN).filter(taken -> configMap || taken.node().equals(wait.node()))
-        .or(() -> stored.find(Reason.REFUSED).filter(rejected -> rejected.packageName().equals(wait.packageName())))
-        .map(rejected -> rejected.on(wait.node())).orElse(wait);
+    if (!configMap && wait.reason() != Reason.STARTING) {
+      return stored.dated(wait, wait.since());
+    }
+    return stored
+        .find(Reason.NAME_TAKEN)
+        .filter(taken -> configMap || taken.node().equals(wait.node()))
+        .or(
+            () ->
+                stored
+                    .find(Reason.REFUSED)
+                    .filter(rejected -> rejected.packageName().equals(wait.packageName())))
+        .map(rejected -> rejected.on(wait.node()))
+        .orElse(wait);
   }
 
   /// The published status of a node for a NodeWright.

@@ -65,10 +65,12 @@ final class FleetReading {
   FleetSnapshot read() {
     SortedMap<String, NodeWrightView> nodeWrights = new NodeWrights(api).list();
     SortedMap<String, List<JobFacts>> jobs = jobs();
- return new FleetSnapshot(settings.apply(latestAgentImage(jobs, nodeWrights)),
+    return new FleetSnapshot(
+        settings.apply(latestAgentImage(jobs, nodeWrights)),
         nodes(),
         nodeWrights,
-        policies(), jobs,
+        policies(),
+        jobs,
         configMaps(),
         metadata(),
         Map.of(),
@@ -78,9 +80,19 @@ final class FleetReading {
   }
 
   /// With a wrong agent image every failed Job would look outdated and about to be retried.
-  private static String latestAgentImage(Map<String, List<JobFacts>> jobs, Map<String, NodeWrightView> nodeWrights) {
-    List<String> overrides = nodeWrights.values().stream().flatMap(each -> each.spec().packages().values().stream()).map(PackageSpec::agentImageOverride).toList();
-    return jobs.values().stream().flatMap(List::stream).filter(job -> !overrides.contains(job.template().agentImage())).max(Comparator.comparing(JobFacts::created)).map(job -> job.template().agentImage()).orElse("");
+  private static String latestAgentImage(
+      Map<String, List<JobFacts>> jobs, Map<String, NodeWrightView> nodeWrights) {
+    List<String> overrides =
+        nodeWrights.values().stream()
+            .flatMap(each -> each.spec().packages().values().stream())
+            .map(PackageSpec::agentImageOverride)
+            .toList();
+    return jobs.values().stream()
+        .flatMap(List::stream)
+        .filter(job -> !overrides.contains(job.template().agentImage()))
+        .max(Comparator.comparing(JobFacts::created))
+        .map(job -> job.template().agentImage())
+        .orElse("");
   }
 
   /// The same with the pods of these nodes. What a budget refused is remembered by the operator

@@ -1,6 +1,5 @@
 package io.nodewright.cli.explain;
 
-import java.util.Comparator;
 import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.explain.Explanation.Finding;
 import io.nodewright.engine.status.Since;
@@ -8,6 +7,7 @@ import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +49,8 @@ public final class Story {
     return lines;
   }
 
-  /// Omits packages that only repeat their node's reason. The NodeWright comes first, then failures.
+  /// Omits packages that only repeat their node's reason. The NodeWright comes first, then
+  /// failures.
   private static List<Finding> worthALine(List<Finding> findings) {
     Set<Subject> ofNodes = new HashSet<>();
     for (Finding each : findings) {
@@ -61,7 +62,9 @@ public final class Story {
     findings.stream().filter(each -> each.verdict().node().isEmpty()).forEach(kept::add);
     findings.stream()
         .filter(each -> !each.verdict().node().isEmpty())
-.sorted(Comparator.comparing((Finding each) -> each.verdict().reason().severity() != Verdict.Severity.FAILED))
+        .sorted(
+            Comparator.comparing(
+                (Finding each) -> each.verdict().reason().severity() != Verdict.Severity.FAILED))
         .filter(each -> each.verdict().packageName().isEmpty() || !ofNodes.contains(onNode(each)))
         .forEach(kept::add);
     return kept;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 
-/// The events that the operator has recorded (contract 03 §18).
+/// The events that the operator has recorded.
 public final class ToldEvents {
 
   private static final int SECONDS = "0000-00-00T00:00:00".length();

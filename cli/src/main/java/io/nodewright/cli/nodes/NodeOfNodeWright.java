@@ -9,7 +9,7 @@ import io.nodewright.engine.status.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One node as one NodeWright sees it: what the rows are made of (contract 07 §8.1, §8.2).
+/// One node as one NodeWright sees it: what the rows are made of.
 ///
 /// @param node the node
 /// @param name of the NodeWright
@@ -58,7 +58,7 @@ record NodeOfNodeWright(
     return nodeWright != null && nodeWright.spec().nodeSelector().matches(node.labels());
   }
 
-  /// CW4; empty when there is nothing to warn of.
+  /// The warning for this node; empty when there is nothing to warn of.
   String warning() {
     return switch (state) {
       case NodeState.Known _ -> "";
@@ -66,7 +66,6 @@ record NodeOfNodeWright(
     };
   }
 
-  /// CW4.
   static String unreadable(String node, String nodeWright) {
     return "node \"%s\": annotation %s is not valid JSON"
         .formatted(node, Keys.nodeState(nodeWright));

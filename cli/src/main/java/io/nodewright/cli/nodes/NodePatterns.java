@@ -8,23 +8,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Chooses nodes by patterns (contract 07 §7): an exact name where a node has it, else an
-/// expression that matches the whole name. The syntax is that of Go's regexp, which takes linear
-/// time and has neither back-references nor look-around.
+/// Chooses nodes by patterns: an exact name where a node has it, else an expression that matches
+/// the whole name. The syntax is that of Go's regexp, which takes linear time and has neither
+/// back-references nor look-around.
 public final class NodePatterns {
 
   private final List<String> patterns;
   private final List<Pattern> compiled = new ArrayList<>();
 
   /// @param patterns as on the command line
-  /// @throws Failure CE6
+  /// @throws Failure if a pattern is invalid
   public NodePatterns(List<String> patterns) {
     this.patterns = patterns.stream().map(ResourceKind.NODE::strip).toList();
     for (String each : this.patterns) {
       try {
         compiled.add(Pattern.compile("^(?:" + each + ")$"));
       } catch (PatternSyntaxException e) {
-        throw new Failure("invalid node pattern \"" + each + "\": " + e.getDescription()); // CE6
+        throw new Failure("invalid node pattern \"" + each + "\": " + e.getDescription());
       }
     }
   }
@@ -55,7 +55,7 @@ public final class NodePatterns {
     return new Chosen(names, unmatched);
   }
 
-  /// The same for a command that writes: a pattern that chooses nothing stops it (CE7, C24).
+  /// The same for a command that writes: a pattern that chooses nothing stops it.
   public Set<String> chooseAll(Set<String> nodes) {
     Chosen chosen = choose(nodes);
     if (!chosen.unmatched().isEmpty()) {

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The rows of `node list` and `node status` (contract 07 §8.1, §8.2), by node, then NodeWright.
+/// The rows of `node list` and `node status`, by node, then NodeWright.
 public final class NodeRows {
 
   private final List<NodeOfNodeWright> rows;
@@ -54,7 +54,7 @@ public final class NodeRows {
     return new NodeRows(rows);
   }
 
-  /// Records that cannot be read (CW4).
+  /// Records that cannot be read.
   public List<String> warnings() {
     return rows.stream().map(NodeOfNodeWright::warning).filter(each -> !each.isEmpty()).toList();
   }

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The rows of `package status` (contract 07 §8.3).
+/// The rows of `package status`.
 public final class PackageRows {
 
   private record Row(String node, PackageRecord entry) {}
@@ -35,7 +35,7 @@ public final class PackageRows {
     }
   }
 
-  /// Records that cannot be read (CW4).
+  /// Records that cannot be read.
   public List<String> warnings() {
     return List.copyOf(warnings);
   }

@@ -7,7 +7,7 @@ import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import org.jspecify.annotations.Nullable;
 
-/// How many packages are complete on a node (contract 07 §8.4).
+/// How many packages are complete on a node.
 ///
 /// @param complete those that are
 /// @param total all that there are to be

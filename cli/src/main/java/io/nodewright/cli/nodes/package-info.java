@@ -1,4 +1,4 @@
-/// What is shown of nodes and their packages: choosing nodes, rows, counts (contract 07 §7, §8).
+/// What is shown of nodes and their packages: choosing nodes, rows, counts.
 @NullMarked
 package io.nodewright.cli.nodes;
 

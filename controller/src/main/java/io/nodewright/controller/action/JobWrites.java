@@ -100,18 +100,22 @@ final class JobWrites {
 
   Outcome note(Action.NoteOnJob action) {
     List<Event> events = action.wantsPodRejection() ? failedCreates(action.seen()) : List.of();
- return patch(action.seen(), JobPatches.note(action, events));
- }
+    return patch(action.seen(), JobPatches.note(action, events));
+  }
 
- private List<Event> failedCreates(JobFacts job) {
- try {
- return api.list(Query.in(namespace, Event.class).withField("involvedObject.uid", job.uid()).withField("reason", "FailedCreate"));
- } catch (KubernetesClientException e) {
- if (e.getCode() == 403) {
- return List.of(); // the Role of an older chart
- }
- throw e;
- } }
+  private List<Event> failedCreates(JobFacts job) {
+    try {
+      return api.list(
+          Query.in(namespace, Event.class)
+              .withField("involvedObject.uid", job.uid())
+              .withField("reason", "FailedCreate"));
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == 403) {
+        return List.of(); // the Role of an older chart
+      }
+      throw e;
+    }
+  }
 
   Outcome prune(Action.PruneAttempt action) {
     Optional<Pod> going = deletions.delete(Ref.pod(namespace, action.pod()), action.uid());

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 
 /// One effect. Each names what it was decided on; the executor turns that into the write's
 /// precondition, and a precondition that fails is no error: the action is dropped and a later pass
-/// decides again (design, rule 3).
+/// decides again.
 public sealed interface Action {
 
   /// Changes our keys on a node, all of a pass in one patch.
@@ -61,8 +61,8 @@ public sealed interface Action {
   /// @param nodeWright whose record decided
   record ConfirmNode(NodeView seen, String nodeWright) implements Action {}
 
-  /// Looks whether somebody else still has a name that a Job or its ConfigMap needs (03 §11.1). If
-  /// not, the refusal is forgotten and the create comes again; else it is looked at again later.
+  /// Looks whether somebody else still has a name that a Job or its ConfigMap needs. If not, the
+  /// refusal is forgotten and the create comes again; else it is looked at again later.
   ///
   /// Precondition: none, and nothing is written.
   ///
@@ -84,7 +84,7 @@ public sealed interface Action {
     }
   }
 
-  /// Puts the runtime-required taint on a node, with the mark that this was done (05 §13.2).
+  /// Puts the runtime-required taint on a node, with the mark that this was done.
   ///
   /// Precondition: the node's UID; of a node that carried nothing of ours, that it has no such
   /// mark. Taints of others that were added meanwhile stay. A refusal is told on the node.
@@ -94,7 +94,7 @@ public sealed interface Action {
   /// @param taint the configured taint
   record TaintNode(NodeView seen, NodeWrightView nodeWright, Taint taint) implements Action {}
 
-  /// Sets the two node conditions of a NodeWright, or takes them away (02 §2.3).
+  /// Sets the two node conditions of a NodeWright, or takes them away.
   ///
   /// Precondition: the node's UID.
   ///
@@ -105,10 +105,10 @@ public sealed interface Action {
       implements Action {}
 
   /// Writes the node-metadata ConfigMap from the node as it is then, after any patch before it in
-  /// the list (03 §10.2); created when absent.
+  /// the list; created when absent.
   ///
   /// Precondition: the node's UID, and that the NodeWright's record on it is the one that was seen,
-  /// or that this list has just written: what follows in the list may rest on it (LW3).
+  /// or that this list has just written: what follows in the list may rest on it.
   ///
   /// @param seen the node as it was decided on
   /// @param owner the NodeWright that owns the ConfigMap
@@ -129,27 +129,26 @@ public sealed interface Action {
   /// Deletes a node-metadata ConfigMap. Precondition: its UID.
   record DeleteNodeMetadata(MetadataView seen) implements Action {}
 
-  /// Creates the Job of a stage. A Job of ours under the same name is success (03 §11.1).
+  /// Creates the Job of a stage. A Job of ours under the same name is success.
   ///
   /// @param job what it has to do
   record CreateStageJob(StageJob job) implements Action {}
 
-  /// Creates the Job of an interrupt. A Job of ours under the same name is success (03 §11.1).
+  /// Creates the Job of an interrupt. A Job of ours under the same name is success.
   ///
   /// @param job what it has to do
   record CreateInterruptJob(InterruptJob job) implements Action {}
 
   /// Ends an interrupt Job for its restarts: its bound is lowered, so that the Job controller fails
-  /// it (03 §13). Precondition: its UID.
+  /// it. Precondition: its UID.
   ///
   /// @param seen the Job as it was decided on
   /// @param restarts the count at the verdict
   /// @param cause why its container failed last; may be empty
   record EndInterruptJob(JobFacts seen, int restarts, String cause) implements Action {}
 
-  /// Evicts a pod (04 §6.4). A refusal by a budget is no failure and is remembered; another error
-  /// is told, and the next pass tries again. Precondition: the pod's UID; that it is gone is
-  /// success.
+  /// Evicts a pod. A refusal by a budget is no failure and is remembered; another error is told,
+  /// and the next pass tries again. Precondition: the pod's UID; that it is gone is success.
   ///
   /// @param pod which pod
   /// @param node where it is
@@ -177,21 +176,21 @@ public sealed interface Action {
   /// @param why for the log
   record DeleteJob(JobFacts seen, String why) implements Action {}
 
-  /// Suspends or resumes a Job (03 §16). Precondition: its UID.
+  /// Suspends or resumes a Job. Precondition: its UID.
   ///
   /// @param seen the Job as it was decided on
   /// @param suspend the wanted value
   record SuspendJob(JobFacts seen, boolean suspend) implements Action {}
 
-  /// Marks a finished Job as recorded and sets its time to live, in one write (03 §4, §15).
-  /// Precondition: its UID.
+  /// Marks a finished Job as recorded and sets its time to live, in one write. Precondition: its
+  /// UID.
   ///
   /// @param seen the Job as it was decided on
   /// @param ttl how long it is kept
   record MarkJobProcessed(JobFacts seen, Duration ttl) implements Action {}
 
-  /// Notes on a Job that something about it was told, so that it is told once (03 §18).
-  /// Precondition: its UID.
+  /// Notes on a Job that something about it was told, so that it is told once. Precondition: its
+  /// UID.
   ///
   /// @param seen the Job as it was decided on
   /// @param told what was told, with what was told of it before
@@ -207,20 +206,20 @@ public sealed interface Action {
     }
   }
 
-  /// Deletes an archived attempt (03 §12.2). Precondition: the Pod's UID.
+  /// Deletes an archived attempt. Precondition: the Pod's UID.
   ///
   /// @param pod its name
   /// @param uid its UID
   record PruneAttempt(String pod, String uid) implements Action {}
 
-  /// Creates a package's ConfigMap with the data of the spec (03 §10.1).
+  /// Creates a package's ConfigMap with the data of the spec.
   ///
   /// @param owner the NodeWright
   /// @param spec the package
   record CreateConfigMap(NodeWrightView owner, PackageSpec spec) implements Action {}
 
   /// Marks on a package's ConfigMap that the gate has opened: from here to its replacement no stage
-  /// of the package starts (02 §6). Precondition: its resource version.
+  /// of the package starts. Precondition: its resource version.
   ///
   /// @param seen the ConfigMap as it was decided on
   record OpenConfigGate(ConfigMapView seen) implements Action {}
@@ -243,8 +242,7 @@ public sealed interface Action {
   /// Removes our finalizer from a NodeWright. Precondition: its UID and resource version.
   record RemoveFinalizer(NodeWrightView seen) implements Action {}
 
-  /// Stamps the operator's version on a NodeWright (01 §8.1). Precondition: its UID and resource
-  /// version.
+  /// Stamps the operator's version on a NodeWright. Precondition: its UID and resource version.
   record StampVersion(NodeWrightView seen, String version) implements Action {}
 
   /// Records the stopped compartments in an annotation. Precondition: the NodeWright's UID and
@@ -268,7 +266,7 @@ public sealed interface Action {
   record WriteStatus(NodeWrightView seen, PublishedStatus status, boolean urgent)
       implements Action {}
 
-  /// Records an event (03 §18). Never a precondition for anything.
+  /// Records an event. Never a precondition for anything.
   ///
   /// @param event what is told
   record RecordEvent(Event event) implements Action {}

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// An interrupt that a Job has to run on a node, for one or several packages (03 §9, 04 §10).
+/// An interrupt that a Job has to run on a node, for one or several packages.
 ///
 /// @param key the host's package, stage `interrupt` or `uninstall-interrupt`, and the node
 /// @param interrupt what runs, merged

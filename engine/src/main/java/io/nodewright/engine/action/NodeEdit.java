@@ -16,10 +16,10 @@ import java.util.TreeSet;
 /// One change of what a node carries of a NodeWright.
 public sealed interface NodeEdit {
 
-  /// Changes members of `nodeState_<nw>`; the others stay as they are (LW2).
+  /// Changes members of `nodeState_<nw>`; the others stay as they are.
   ///
   /// @param put new or changed records
-  /// @param remove members that go; when none is left the annotation stays as `{}` (LR2)
+  /// @param remove members that go; when none is left the annotation stays as `{}`
   record PutRecords(SortedMap<PackageRef, PackageRecord> put, SortedSet<PackageRef> remove)
       implements NodeEdit {
     /// Copies the collections.
@@ -35,11 +35,11 @@ public sealed interface NodeEdit {
   /// Sets annotation `version_<nw>`.
   record PutVersion(String version) implements NodeEdit {}
 
-  /// Makes the node unschedulable and writes `cordon_<nw>`, whichever of both is missing (04 §4.1).
+  /// Makes the node unschedulable and writes `cordon_<nw>`, whichever of both is missing.
   record Cordon() implements NodeEdit {}
 
-  /// Takes `cordon_<nw>` off the node (04 §14). Rests on keys that are *not* there: the write names
-  /// the version of the node that was read, and fails when the holders of the cordon have changed.
+  /// Takes `cordon_<nw>` off the node. Rests on keys that are *not* there: the write names the
+  /// version of the node that was read, and fails when the holders of the cordon have changed.
   ///
   /// @param uncordon whether the node becomes schedulable
   record ReleaseCordon(boolean uncordon) implements NodeEdit {}
@@ -50,15 +50,14 @@ public sealed interface NodeEdit {
   /// Removes what [PreventScaleDown] added. Conditional in the same way as [ReleaseCordon].
   record AllowScaleDown() implements NodeEdit {}
 
-  /// Takes `runtimeRequiredCordon` off a node that somebody has made schedulable (04 §15).
+  /// Takes `runtimeRequiredCordon` off a node that somebody has made schedulable.
   record UnmarkPersistentCordon() implements NodeEdit {}
 
-  /// Makes the node unschedulable and writes `runtimeRequiredCordon`, whichever of both is missing
-  /// (04 §15).
+  /// Makes the node unschedulable and writes `runtimeRequiredCordon`, whichever of both is missing.
   record PlacePersistentCordon() implements NodeEdit {}
 
   /// Takes these taints off the node, each as it was seen; others stay, whoever adds or removes
-  /// them meanwhile (05 §13).
+  /// them meanwhile.
   ///
   /// @param taints in the order of the node; never empty
   record RemoveTaints(List<Taint> taints) implements NodeEdit {
@@ -68,15 +67,15 @@ public sealed interface NodeEdit {
     }
   }
 
-  /// Sets `rebooted_<nw>` (05 §14).
+  /// Sets `rebooted_<nw>`.
   ///
   /// @param resourceId of the reboot interrupt that the node has had
   record PutRebooted(String resourceId) implements NodeEdit {}
 
-  /// Sets `drainStart_<nw>` (04 §8).
+  /// Sets `drainStart_<nw>`.
   record PutDrainStart(Instant start) implements NodeEdit {}
 
-  /// Sets `drainBlocked_<nw>` (04 §7.1).
+  /// Sets `drainBlocked_<nw>`.
   ///
   /// @param blockers sorted; never empty
   record PutDrainBlocked(List<DrainBlocker> blockers) implements NodeEdit {
@@ -94,7 +93,7 @@ public sealed interface NodeEdit {
     }
   }
 
-  /// The per-NodeWright keys on a node (01 §8.2).
+  /// The per-NodeWright keys on a node.
   enum Key {
     STATE,
     STATUS,

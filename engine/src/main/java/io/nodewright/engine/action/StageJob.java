@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// A package stage that a Job has to run: all that its object is built from, beside the operator's
-/// settings (03 §3 to §8).
+/// settings.
 ///
 /// @param key what it is for; also its name
 /// @param nodeWrightUid UID of the owner

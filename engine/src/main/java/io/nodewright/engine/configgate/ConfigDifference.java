@@ -11,7 +11,7 @@ public final class ConfigDifference {
 
   private ConfigDifference() {}
 
-  /// Keys that are added, removed, or have another value (LO1).
+  /// Keys that are added, removed, or have another value.
   public static SortedSet<String> keys(
       SortedMap<String, String> delivered, SortedMap<String, String> wanted) {
     SortedSet<String> keys = new TreeSet<>();

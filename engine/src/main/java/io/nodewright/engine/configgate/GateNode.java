@@ -12,10 +12,10 @@ import java.util.Optional;
 /// @param unreadable its record cannot be read
 /// @param uninstalling the package is in its uninstall cycle there
 /// @param erroring the package fails there at `config` or later
-/// @param done the package is done there (LD6), or counts no more because it is uninstalled (LD4)
+/// @param done the package is done there, or counts no more because it is uninstalled
 /// @param atWork an unfinished Job of the package is there
-/// @param reset the package stands there as the change needs it (02 §4.6), and nothing of its Jobs
-///   is left that ran with the old data
+/// @param reset the package stands there as the change needs it, and nothing of its Jobs is left
+///   that ran with the old data
 public record GateNode(
     String name,
     boolean unreadable,
@@ -54,7 +54,7 @@ public record GateNode(
     return !stage.before(Stage.CONFIG);
   }
 
-  /// The record that the change makes of that one (02 §4.6): the same one when it need not change.
+  /// The record that the change makes of that one: the same one when it need not change.
   public static PackageRecord reset(PackageRecord record, PackageSpec spec) {
     return usesConfig(record.stage()) ? record.movedTo(Stage.CONFIG, spec) : record;
   }

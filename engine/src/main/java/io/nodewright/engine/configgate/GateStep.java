@@ -6,13 +6,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// What is to be done next about the config of one package (02 §6).
+/// What is to be done next about the config of one package.
 public sealed interface GateStep {
 
   /// Nothing: the delivered data is the wanted data.
   record Idle() implements GateStep {}
 
-  /// The change has reached every node: its keys are forgotten (LO6).
+  /// The change has reached every node: its keys are forgotten.
   record Forget() implements GateStep {}
 
   /// The change waits.
@@ -30,7 +30,7 @@ public sealed interface GateStep {
   /// The gate opens: that is marked on the ConfigMap, where whoever comes next finds it.
   record Open() implements GateStep {}
 
-  /// The changed keys are to be stored (LO2).
+  /// The changed keys are to be stored.
   ///
   /// @param keys stored ones and changed ones
   record Remember(SortedSet<String> keys) implements GateStep {
@@ -40,7 +40,7 @@ public sealed interface GateStep {
     }
   }
 
-  /// Nodes are to be set back to `config` (LO3).
+  /// Nodes are to be set back to `config`.
   ///
   /// @param nodes that are not yet
   record Reset(List<String> nodes) implements GateStep {
@@ -50,7 +50,7 @@ public sealed interface GateStep {
     }
   }
 
-  /// All nodes are set back: the data is to be replaced (LO4).
+  /// All nodes are set back: the data is to be replaced.
   ///
   /// @param keys that change
   record Deliver(SortedSet<String> keys) implements GateStep {
@@ -62,7 +62,7 @@ public sealed interface GateStep {
 
   /// What the gate looks at.
   ///
-  /// @param holdsAll why nothing may change for the NodeWright as a whole; empty when it may (LC1)
+  /// @param holdsAll why nothing may change for the NodeWright as a whole; empty when it may
   /// @param release what would end that, for people
   /// @param open whether the gate is marked as open
   /// @param difference keys that differ
@@ -81,19 +81,19 @@ public sealed interface GateStep {
     List<GateNode> nodes = facts.nodes();
     if (!facts.open()) {
       if (!facts.stored().isEmpty() && nodes.stream().allMatch(GateNode::done)) {
-        return new Forget(); // 02-LO6; a further change opens the gate once this is stored
+        return new Forget(); // a further change opens the gate once this is stored
       }
       if (facts.difference().isEmpty()) {
         return new Idle();
       }
     }
     if (!facts.holdsAll().isEmpty()) {
-      return new Held(facts.difference(), facts.holdsAll(), facts.release()); // 02-LC1
+      return new Held(facts.difference(), facts.holdsAll(), facts.release());
     }
-    if (nodes.stream().anyMatch(GateNode::uninstalling)) { // 02-LC2
+    if (nodes.stream().anyMatch(GateNode::uninstalling)) {
       return held(facts, GateNode::uninstalling, "the package is being uninstalled on", "");
     }
-    if (nodes.stream().anyMatch(GateNode::unreadable)) { // 02-LC6
+    if (nodes.stream().anyMatch(GateNode::unreadable)) {
       return held(
           facts,
           GateNode::unreadable,
@@ -104,16 +104,11 @@ public sealed interface GateStep {
   }
 
   private static GateStep closed(Facts facts) {
-    boolean erroring = facts.nodes().stream().anyMatch(GateNode::erroring); // 02-LC3
-    boolean settled =
-        facts.nodes().stream().allMatch(node -> node.done() && !node.atWork()); // 02-LC4, LC7
+    boolean erroring = facts.nodes().stream().anyMatch(GateNode::erroring);
+    boolean settled = facts.nodes().stream().allMatch(node -> node.done() && !node.atWork());
     return erroring || settled
         ? new Open()
-        : held(
-            facts,
-            node -> !node.done() || node.atWork(),
-            "the package is not complete on",
-            ""); // 02-LC5
+        : held(facts, node -> !node.done() || node.atWork(), "the package is not complete on", "");
   }
 
   /// Once the gate is marked as open, what opened it counts no more: the reset of an erroring node

@@ -4,8 +4,8 @@ import io.nodewright.engine.rollout.LabelSelector;
 import java.util.Collection;
 import java.util.List;
 
-/// Pods that must leave a node by themselves before it is drained (04 §5): they are never evicted,
-/// and nothing bounds the wait.
+/// Pods that must leave a node by themselves before it is drained: they are never evicted, and
+/// nothing bounds the wait.
 public final class Barrier {
 
   private Barrier() {}

@@ -2,7 +2,7 @@ package io.nodewright.engine.drain;
 
 import java.util.Optional;
 
-/// Why a pod blocks a drain (04 §7.1).
+/// Why a pod blocks a drain.
 public enum BlockReason {
   POD_DISRUPTION_BUDGET("PodDisruptionBudget"),
   UNMANAGED_POD("UnmanagedPod"),

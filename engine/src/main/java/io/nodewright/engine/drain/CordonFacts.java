@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Who keeps a node from being scheduled, as a NodeWright sees it (04 §4.3).
+/// Who keeps a node from being scheduled, as a NodeWright sees it.
 ///
 /// @param unschedulable `spec.unschedulable`
 /// @param own whether the NodeWright's own `cordon_<nw>` is there

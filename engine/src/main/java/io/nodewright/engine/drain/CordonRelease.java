@@ -3,7 +3,7 @@ package io.nodewright.engine.drain;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What becomes of a node's cordon when a NodeWright needs it no more (04 §14).
+/// What becomes of a node's cordon when a NodeWright needs it no more.
 public sealed interface CordonRelease {
 
   /// The NodeWright holds none: a foreign cordon stays.

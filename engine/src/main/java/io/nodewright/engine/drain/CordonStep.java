@@ -1,8 +1,8 @@
 package io.nodewright.engine.drain;
 
-/// What is done about the cordon when a node is to be emptied (04 §4.1). Where anything is written,
-/// the drain waits for a later pass that sees it stored: a replacement of an evicted pod must not
-/// land on the very node whose interrupt is coming, and ownership must survive a crash.
+/// What is done about the cordon when a node is to be emptied. Where anything is written, the drain
+/// waits for a later pass that sees it stored: a replacement of an evicted pod must not land on the
+/// very node whose interrupt is coming, and ownership must survive a crash.
 public sealed interface CordonStep {
 
   /// The node is made unschedulable, and the own annotation written, in one patch. Also where the

@@ -2,8 +2,8 @@ package io.nodewright.engine.drain;
 
 import java.util.Comparator;
 
-/// A pod that blocks a drain, as recorded on the node (04 §7.1). A pod may block for two reasons
-/// and is then recorded twice.
+/// A pod that blocks a drain, as recorded on the node. A pod may block for two reasons and is then
+/// recorded twice.
 ///
 /// @param namespace the pod's namespace
 /// @param name the pod's name

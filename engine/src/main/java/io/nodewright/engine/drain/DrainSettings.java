@@ -2,7 +2,7 @@ package io.nodewright.engine.drain;
 
 import java.time.Duration;
 
-/// `spec.drainConfig` with its semantic defaults (04 §6.2).
+/// `spec.drainConfig` with its semantic defaults.
 ///
 /// @param disableEviction delete instead of evict
 /// @param deleteEmptyDirData whether pods with `emptyDir` may go

@@ -6,7 +6,7 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/// The annotation `drainStart_<nw>`: RFC 3339, written in UTC with seconds (04 §1.1).
+/// The annotation `drainStart_<nw>`: RFC 3339, written in UTC with seconds.
 public final class DrainStart {
 
   private static final int SHORTEST = "2026-01-01T00:00Z".length();

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// What one pass does to empty a node that is cordoned and past the barrier (04 §6.3).
+/// What one pass does to empty a node that is cordoned and past the barrier.
 public sealed interface DrainStep {
 
   /// How long a node is left alone after a budget refused an eviction there.
@@ -73,7 +73,7 @@ public sealed interface DrainStep {
     }
   }
 
-  /// The time is over. Nothing is called; it goes on by itself when the pods are gone (04 §8).
+  /// The time is over. Nothing is called; it goes on by itself when the pods are gone.
   ///
   /// @param since when the drain began
   /// @param remaining pods that are left
@@ -168,7 +168,7 @@ public sealed interface DrainStep {
   static DrainStep of(Facts facts, String nodeWright, DrainSettings settings, Instant now) {
     PodsToGo pods = PodsToGo.of(facts.pods(), settings);
     if (pods.remaining().isEmpty()) {
-      return new Drained(); // 04 §6.3 step 2
+      return new Drained();
     }
     Instant since = DrainStart.read(facts.startText()).orElse(DrainStart.of(now)); // step 3
     List<DrainBlocker> standing = pods.standing(facts, nodeWright);

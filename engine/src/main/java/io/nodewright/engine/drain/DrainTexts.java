@@ -8,8 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Words of conditions and events about cordons, barriers and drains that clients match on (04
-/// §5.1, §7.2, §18).
+/// Words of conditions and events about cordons, barriers and drains that clients match on.
 public final class DrainTexts {
 
   /// Longest list of names in a message.
@@ -20,7 +19,7 @@ public final class DrainTexts {
 
   private DrainTexts() {}
 
-  /// The message of `Blocked`/`NonInterruptPodsRunning`, also the note of IE2.
+  /// The message of `Blocked`/`NonInterruptPodsRunning`, also the note of its event.
   ///
   /// @param nodes that protected pods hold, or would hold; not empty
   public static String barrier(SortedSet<String> nodes) {
@@ -39,7 +38,7 @@ public final class DrainTexts {
     return reasons.size() == 1 ? reasons.first() : "MultipleCauses";
   }
 
-  /// The message of `DrainBlocked`, also the note of IE10.
+  /// The message of `DrainBlocked`, also the note of its event.
   ///
   /// @param blockers by node; not empty
   /// @param inScope how many nodes the NodeWright selects
@@ -62,14 +61,13 @@ public final class DrainTexts {
         .formatted(blockers.size(), inScope, names(new TreeSet<>(blockers.keySet())), detail);
   }
 
-  /// IE1.
   public static String timedOut(
       String nodeWright, Duration timeout, String node, Collection<PodRef> remaining) {
     return "[%s] drain timed out after %s on node %s: %d pods remaining (%s)"
         .formatted(nodeWright, shown(timeout), node, remaining.size(), pods(remaining));
   }
 
-  /// IE3.
+  /// The note of the `NonInterruptPodsRunning` event.
   ///
   /// @param packageKey `<package>|<version>`
   public static String held(String nodeWright, String packageKey, Collection<PodRef> pods) {
@@ -77,12 +75,11 @@ public final class DrainTexts {
         .formatted(nodeWright, packageKey, pods(pods));
   }
 
-  /// IE6.
   public static String cordoned(String nodeWright) {
     return "[" + nodeWright + "] cordoned for interrupt";
   }
 
-  /// IE7; empty when nothing is released.
+  /// The note of the `Uncordon` event; empty when nothing is released.
   public static String released(String nodeWright, CordonRelease release) {
     return switch (release) {
       case CordonRelease.Nothing _ -> "";
@@ -92,22 +89,18 @@ public final class DrainTexts {
     };
   }
 
-  /// IE8.
   public static String foreign(String nodeWright) {
     return "[" + nodeWright + "] node was already cordoned by another party and will stay cordoned";
   }
 
-  /// IE9.
   public static String orphaned(String key) {
     return "annotation " + key + " belongs to no NodeWright that selects this node";
   }
 
-  /// IE11.
   public static String evictionFailed(String nodeWright, PodRef pod, String error) {
     return "[%s] evicting %s: %s".formatted(nodeWright, pod.shown(), error);
   }
 
-  /// IE12.
   public static String drained(String nodeWright, Duration took) {
     return "[%s] drained in %s".formatted(nodeWright, shown(took));
   }

@@ -1,6 +1,6 @@
 package io.nodewright.engine.drain;
 
-/// The cordon that outlives the runtime-required taint (04 §15). Only somebody outside releases it.
+/// The cordon that outlives the runtime-required taint. Only somebody outside releases it.
 public sealed interface PersistentCordon {
 
   /// It stays as it is.

@@ -3,7 +3,7 @@ package io.nodewright.engine.drain;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a drain does about a pod (04 §6.1).
+/// What a drain does about a pod.
 public sealed interface PodClass {
 
   /// Neither evicted nor waited for.
@@ -31,28 +31,28 @@ public sealed interface PodClass {
   /// The class of a pod: the first row that holds wins.
   static PodClass of(PodView pod, DrainSettings settings) {
     if (pod.finished()) {
-      return new Ignored(); // 04-ID1
+      return new Ignored();
     }
     if (pod.mirror()) {
-      return new Ignored(); // 04-ID2
+      return new Ignored();
     }
     if (pod.staysOnCordoned()) {
-      return new Ignored(); // 04-ID3
+      return new Ignored();
     }
     if (pod.ofPackage()) {
-      return new Ignored(); // 04-ID4
+      return new Ignored();
     }
     if (pod.controller() == PodView.Controller.DAEMON_SET && settings.ignoreDaemonSets()) {
-      return new Ignored(); // 04-ID5
+      return new Ignored();
     }
     if (pod.terminating()) {
-      return new Awaited(); // 04-ID6
+      return new Awaited();
     }
     List<DrainBlocker> why = blockers(pod, settings);
     if (!why.isEmpty()) {
-      return new Blocks(why); // 04-ID7, ID8
+      return new Blocks(why);
     }
-    return settings.disableEviction() ? new Deleted() : new Evicted(); // 04-ID9, ID10
+    return settings.disableEviction() ? new Deleted() : new Evicted();
   }
 
   private static List<DrainBlocker> blockers(PodView pod, DrainSettings settings) {

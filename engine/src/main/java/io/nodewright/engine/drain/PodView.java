@@ -99,7 +99,7 @@ public record PodView(
   }
 
   /// Whether these tolerations match the taint that a cordon puts on a node, by Kubernetes' own
-  /// matching (ID3).
+  /// matching.
   public static boolean tolerateCordon(List<Toleration> tolerations) {
     return tolerations.stream().anyMatch(toleration -> toleration.tolerates(CORDON));
   }

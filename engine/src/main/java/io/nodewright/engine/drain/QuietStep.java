@@ -2,8 +2,8 @@ package io.nodewright.engine.drain;
 
 import java.util.List;
 
-/// How far a node is on its way to being quiet: cordoned, without protected pods, drained (04 §3,
-/// LD11). Each step rests on the one before being seen in the cluster.
+/// How far a node is on its way to being quiet: cordoned, without protected pods, drained. Each
+/// step rests on the one before being seen in the cluster.
 public sealed interface QuietStep {
 
   /// The cordon, or our share in it, is not stored yet.

@@ -9,7 +9,7 @@ package io.nodewright.engine.gate;
 /// @param disabled whether it is disabled
 /// @param deleting whether it is being deleted
 /// @param complete whether all of its packages are complete on this node
-/// @param rebooted whether the node was rebooted and has to be worked on anew (05 §14)
+/// @param rebooted whether the node was rebooted and has to be worked on anew
 public record GatingNodeWright(
     String name,
     boolean autoTaints,
@@ -20,13 +20,13 @@ public record GatingNodeWright(
     boolean complete,
     boolean rebooted) {
 
-  /// Whether a new node gets its taint on its behalf: also while it is paused (05 §13.2).
+  /// Whether a new node gets its taint on its behalf: also while it is paused.
   boolean taintsNewNodes() {
     return autoTaints && !disabled && !deleting;
   }
 
   /// Whether the taint has to stay for it. One that is being deleted keeps it until it is gone:
-  /// deletion itself opens no gate (05 §13.3).
+  /// deletion itself opens no gate.
   boolean keepsTaint() {
     return !complete || rebooted || paused || deleting;
   }

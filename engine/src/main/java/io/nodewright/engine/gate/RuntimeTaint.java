@@ -4,7 +4,7 @@ import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.rollout.TaintTolerance;
 import java.util.List;
 
-/// The taints that gate a node (05 §13.1).
+/// The taints that gate a node.
 ///
 /// @param configured the one that is applied
 /// @param legacy whether that of older operators gates too; it is never applied

@@ -3,7 +3,7 @@ package io.nodewright.engine.gate;
 import io.nodewright.engine.rollout.Taint;
 import java.util.List;
 
-/// What is done about the runtime-required taint of one node (05 §13).
+/// What is done about the runtime-required taint of one node.
 public sealed interface TaintStep {
 
   /// It is as it should be, or nobody's to change.
@@ -32,7 +32,7 @@ public sealed interface TaintStep {
   /// It goes.
   ///
   /// @param taints all recognised ones that the node has
-  /// @param cordon whether the node is cordoned in the same write (04 §15)
+  /// @param cordon whether the node is cordoned in the same write
   record Remove(List<Taint> taints, boolean cordon) implements TaintStep {
     /// Copies the taints.
     public Remove {

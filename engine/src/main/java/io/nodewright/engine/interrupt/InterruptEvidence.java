@@ -5,7 +5,7 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// What the Pod of an interrupt Job tells (03 §12.4, §13): its one container is restarted in place.
+/// What the Pod of an interrupt Job tells: its one container is restarted in place.
 ///
 /// @param failing whether it fails now: ended with a code other than 0, or waits for its restart
 ///   after that
@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param cause why, for people; empty when nothing is known
 public record InterruptEvidence(boolean failing, int restarts, String cause) {
 
-  /// Name of the container that runs the interrupt (03 §9).
+  /// Name of the container that runs the interrupt.
   public static final String CONTAINER = "interrupt";
 
   private static final InterruptEvidence NOTHING = new InterruptEvidence(false, 0, "");

@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Whether the packages of a node that owe an interrupt may have it now, as one (04 §9; LM1 to
-/// LM13).
+/// Whether the packages of a node that owe an interrupt may have it now, as one.
 public sealed interface InterruptGroup {
 
   /// Nobody waits at an interrupt.
@@ -31,8 +30,8 @@ public sealed interface InterruptGroup {
   /// All are there.
   ///
   /// @param interrupt what runs
-  /// @param host whose Job it is (04 §9.3)
-  /// @param covers all members, the host among them; fixed once the Job is created (LM7)
+  /// @param host whose Job it is
+  /// @param covers all members, the host among them; fixed once the Job is created
   record Ready(Interrupt.Of interrupt, PackageRef host, SortedSet<PackageRef> covers)
       implements InterruptGroup {
     /// Copies the packages.
@@ -42,7 +41,7 @@ public sealed interface InterruptGroup {
   }
 
   /// The group of these members. Those that are recorded at the interrupt already go by themselves;
-  /// whoever became ready since forms a later group (LM8, LM10).
+  /// whoever became ready since forms a later group.
   static InterruptGroup of(Collection<Member> members) {
     if (members.isEmpty()) {
       return new Nobody();

@@ -18,8 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Who belongs to the interrupt group of a node (04 §9.2; LM1, LM2, LM13), worked out from the spec
-/// for that node alone.
+/// Who belongs to the interrupt group of a node, worked out from the spec for that node alone.
 public final class InterruptMembers {
 
   private final Map<String, PackageSpec> packages;
@@ -115,8 +114,8 @@ public final class InterruptMembers {
     };
   }
 
-  /// Not runnable together with the others: a dependency is not done on this node (I52). In a
-  /// deletion only an interrupt that was begun, of a package that goes, still has to end.
+  /// Not runnable together with the others: a dependency is not done on this node. In a deletion
+  /// only an interrupt that was begun, of a package that goes, still has to end.
   private boolean waits(PackageSpec spec, PackageRecord record) {
     return deleting
         ? !PackageProgress.mustEnd(
@@ -124,13 +123,13 @@ public final class InterruptMembers {
         : !DependencyGraph.notDone(spec, packages, entries, changedKeys, deleting).isEmpty();
   }
 
-  /// Its uninstall waits for packages that depend on it (02 §5.4).
+  /// Its uninstall waits for packages that depend on it.
   private boolean goesBehind(PackageSpec spec) {
     return !DependencyGraph.dependentsToGoFirst(spec, packages, entries, deleting).isEmpty();
   }
 
   /// Whether a Job stands for the package's interrupt: it runs, waits for its result to be
-  /// recorded, or is the mark that it failed for good (LM10, LM12).
+  /// recorded, or is the mark that it failed for good.
   private boolean covered(PackageRef ref, Stage stage) {
     return jobs.stream()
         .filter(job -> job.key().stage() == stage && job.covers().contains(ref))

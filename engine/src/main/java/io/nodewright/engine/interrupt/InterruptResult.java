@@ -14,12 +14,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What an interrupt Job changes in a node's record (03 §11.3, §11.4; LM7, LM12). It never creates
-/// a record, and a repeat changes nothing more.
+/// What an interrupt Job changes in a node's record. It never creates a record, and a repeat
+/// changes nothing more.
 public final class InterruptResult {
 
   /// A Job that is about to fail for longer than this counts as failed: on an unreachable node its
-  /// Pod never goes, and so it never ends (04 §11).
+  /// Pod never goes, and so it never ends.
   public static final Duration NEVER_BACK = Duration.ofMinutes(2);
 
   private InterruptResult() {}
@@ -41,7 +41,7 @@ public final class InterruptResult {
     };
   }
 
-  /// Whether the Job counts as failed for good before it is (04 §11).
+  /// Whether the Job counts as failed for good before it is.
   public static boolean neverBack(JobFacts job, Instant now) {
     return job.phase() instanceof JobPhase.Failing(Instant since)
         && !since.plus(NEVER_BACK).isAfter(now);
@@ -85,7 +85,7 @@ public final class InterruptResult {
   }
 
   /// Its deadline and its spent restarts need no further evidence; any other end counts only when a
-  /// failure was seen or recorded (03 §11.3).
+  /// failure was seen or recorded.
   private static JobResult failed(
       JobFacts job, Map<PackageRef, PackageRecord> entries, String reason) {
     InterruptEvidence evidence = InterruptEvidence.of(job);

@@ -3,7 +3,7 @@ package io.nodewright.engine.interrupt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRef;
 
-/// A package that owes an interrupt together with others of its node (LM1).
+/// A package that owes an interrupt together with others of its node.
 ///
 /// @param ref which package
 /// @param owed what it owes
@@ -14,9 +14,9 @@ public record Member(PackageRef ref, Interrupt.Of owed, Standing standing) {
   public enum Standing {
     /// Its stages before the interrupt run, retry, or wait their turn: it holds the others.
     BUSY,
-    /// It waits at the interrupt and runs nothing meanwhile (LM3).
+    /// It waits at the interrupt and runs nothing meanwhile.
     READY,
-    /// It is recorded at the interrupt, and no Job stands for that (LM10).
+    /// It is recorded at the interrupt, and no Job stands for that.
     BEGUN
   }
 }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Several interrupts as one (04 §9.1, §9.2; LM4, LM5): the highest rank wins; services of that
-/// rank are united, those of lower ranks dropped. The order in which they come changes nothing.
+/// Several interrupts as one: the highest rank wins; services of that rank are united, those of
+/// lower ranks dropped. The order in which they come changes nothing.
 public final class Merge {
 
   private Merge() {}
 
   /// The merged interrupt; none for nothing. A single one keeps its services in spec order, without
-  /// duplicates (03 §9); united ones are sorted.
+  /// duplicates; united ones are sorted.
   public static Interrupt of(Collection<Interrupt.Of> interrupts) {
     return interrupts.stream()
         .map(Interrupt.Of::type)

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/// Which interrupt a package owes on a node (04 §2, LD5).
+/// Which interrupt a package owes on a node.
 public final class OwedInterrupt {
 
   private OwedInterrupt() {}
@@ -22,7 +22,7 @@ public final class OwedInterrupt {
   public static Interrupt of(
       PackageSpec spec, PackageRecord record, Collection<String> changedKeys) {
     if (record.stage().inUninstallLane()) {
-      return spec.interrupt(); // the lane never looks at the flag (02 §2.2)
+      return spec.interrupt(); // the lane never looks at the flag
     }
     if (!record.interruptPending() && changedKeys.isEmpty()) {
       return new Interrupt.None(); // nearly always
@@ -39,8 +39,8 @@ public final class OwedInterrupt {
     return Merge.of(owed);
   }
 
-  /// Whether a stage needs a quiet node: cordoned, without protected pods, drained (LD9). After the
-  /// interrupt nothing is owed, whatever the flag of a config change says (04 §13).
+  /// Whether a stage needs a quiet node: cordoned, without protected pods, drained. After the
+  /// interrupt nothing is owed, whatever the flag of a config change says.
   ///
   /// @param start the record of the stage that runs or is to start
   public static boolean needsQuietNode(

@@ -3,7 +3,7 @@ package io.nodewright.engine.interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
 
-/// Whether an interrupt Job has spent its restarts (03 §13, 04 §12.2).
+/// Whether an interrupt Job has spent its restarts.
 public sealed interface RestartVerdict {
 
   /// It goes on.
@@ -15,13 +15,13 @@ public sealed interface RestartVerdict {
   record Spent(int restarts) implements RestartVerdict {}
 
   /// The verdict on an unfinished Job. The count is the kubelet's, so restarts that were no
-  /// failures spend it too (JI4); a container that runs is never ended, whatever its count (JI3).
+  /// failures spend it too; a container that runs is never ended, whatever its count.
   static RestartVerdict of(JobFacts job) {
-    boolean bounded = job.restartAllowance() >= 0; // 03-JI1, JI2: as fixed at creation
+    boolean bounded = job.restartAllowance() >= 0; // As fixed at creation
     boolean open =
         job.phase() instanceof JobPhase.Unfinished
             && !job.deleting()
-            && !job.restartLimitExceeded(); // 03-JI8: once per Job
+            && !job.restartLimitExceeded(); // Once per Job
     if (!bounded || !open) {
       return new GoesOn();
     }

@@ -1,16 +1,16 @@
 package io.nodewright.engine.lifecycle;
 
-/// What a failed Pod of a Job means (03 §12.1). The first row that matches wins.
+/// What a failed Pod of a Job means. The first row that matches wins.
 public enum AttemptClass {
-  /// Lost to a disruption of the node or the Pod; does not count (JA1).
+  /// Lost to a disruption of the node or the Pod; does not count.
   DISRUPTION,
-  /// Killed on request: pause, delete, sweep, a person (JA2).
+  /// Killed on request: pause, delete, sweep, a person.
   KILLED,
-  /// Ran out of its time; counts (JA3).
+  /// Ran out of its time; counts.
   TIMEOUT,
-  /// A container failed; counts (JA4).
+  /// A container failed; counts.
   FAILURE,
-  /// The kubelet refused it or lost sight of it; does not count as a failure (JA5).
+  /// The kubelet refused it or lost sight of it; does not count as a failure.
   REFUSED,
   /// It did not fail.
   NOT_FAILED;
@@ -21,20 +21,20 @@ public enum AttemptClass {
       return NOT_FAILED;
     }
     if (attempt.disrupted()) {
-      return DISRUPTION; // 03-JA1
+      return DISRUPTION;
     }
     if (attempt.deleting()) {
-      return KILLED; // 03-JA2
+      return KILLED;
     }
     if (attempt.reason().equals("DeadlineExceeded")) {
-      return TIMEOUT; // 03-JA3
+      return TIMEOUT;
     }
     for (Attempt.Container container : attempt.containers()) {
       if (failed(container)) {
-        return FAILURE; // 03-JA4
+        return FAILURE;
       }
     }
-    return REFUSED; // 03-JA5
+    return REFUSED;
   }
 
   /// Whether it is a failure of the package, which makes its stage `erroring` and counts as a

@@ -1,7 +1,7 @@
 package io.nodewright.engine.lifecycle;
 
 /// A key of `configInterrupts`: a literal configMap key, or one with `*`, which stands for any run
-/// of characters and is the only special one (01 §3, 02 §3).
+/// of characters and is the only special one.
 public final class ConfigKeyPattern {
 
   private ConfigKeyPattern() {}

@@ -8,11 +8,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What the packages of one NodeWright wait for (02 §5.1).
+/// What the packages of one NodeWright wait for.
 ///
 /// @param missing dependencies that name nothing, as `name version`, by the package that has them
-///   (LG1)
-/// @param cyclic packages that depend on themselves by some way (LG6); never runnable
+/// @param cyclic packages that depend on themselves by some way; never runnable
 public record DependencyGraph(SortedMap<String, List<String>> missing, Collection<String> cyclic) {
 
   /// Copies the collections.
@@ -44,7 +43,7 @@ public record DependencyGraph(SortedMap<String, List<String>> missing, Collectio
     return new DependencyGraph(missing, cyclic);
   }
 
-  /// Dependencies that are not done on this node (LG2).
+  /// Dependencies that are not done on this node.
   public static List<PackageRef> notDone(
       PackageSpec spec,
       Map<String, PackageSpec> packages,
@@ -66,7 +65,7 @@ public record DependencyGraph(SortedMap<String, List<String>> missing, Collectio
     return waiting;
   }
 
-  /// Packages that depend on this one and are being uninstalled too: they go first (02 §5.4).
+  /// Packages that depend on this one and are being uninstalled too: they go first.
   public static List<PackageRef> dependentsToGoFirst(
       PackageSpec spec,
       Map<String, PackageSpec> packages,

@@ -7,14 +7,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// What the Pods of a Job tell of its stage (03 §12).
+/// What the Pods of a Job tell of its stage.
 ///
 /// @param genuineFailure whether an attempt that was seen failed by the package's own doing
-/// @param stuck whether a Pod cannot start for a settled reason (03 §12.4)
+/// @param stuck whether a Pod cannot start for a settled reason
 /// @param pullFailure whether that is an image that cannot be pulled
 /// @param inTrouble what cannot start: the image that cannot be pulled, else the container; empty
 ///   when a Pod is not stuck
-/// @param restarts failed attempts, 0 or more (03 §12.3)
+/// @param restarts failed attempts, 0 or more
 /// @param cause why the latest trouble happened, for people; empty when there is none
 public record Evidence(
     boolean genuineFailure,
@@ -24,7 +24,7 @@ public record Evidence(
     int restarts,
     String cause) {
 
-  /// How long a container may fail to be created before that is taken for settled (03 §12.4).
+  /// How long a container may fail to be created before that is taken for settled.
   public static final Duration SETTLED = Duration.ofSeconds(60);
 
   private static final List<String> PULL_REASONS =

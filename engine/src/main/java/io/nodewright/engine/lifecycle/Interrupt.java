@@ -2,7 +2,7 @@ package io.nodewright.engine.lifecycle;
 
 import java.util.List;
 
-/// What has to happen on a host for a change to take effect (01 §3).
+/// What has to happen on a host for a change to take effect.
 public sealed interface Interrupt {
 
   /// The package declares none.
@@ -24,7 +24,7 @@ public sealed interface Interrupt {
     }
   }
 
-  /// The kinds, weakest first, as they rank when several merge (LM4).
+  /// The kinds, weakest first, as they rank when several merge.
   enum Type {
     NOOP("noop", "no_op"),
     SERVICE("service", "service_restart"),
@@ -44,7 +44,7 @@ public sealed interface Interrupt {
       return word;
     }
 
-    /// The spelling of the agent (03 §9).
+    /// The spelling of the agent.
     public String agentWord() {
       return agentWord;
     }

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /// @param activeSince since when it starts Pods: its start, or its last resume; [Instant#EPOCH]
 ///   while the Job controller has not said so
 /// @param phase how it stands
-/// @param processed whether its result is recorded (the processed marker, 03 §4)
+/// @param processed whether its result is recorded (the processed marker)
 /// @param suspended `spec.suspend`
 /// @param deleting whether it has a deletion timestamp
 /// @param hasTtl whether `ttlSecondsAfterFinished` is set

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/// Whether a Job that stands under our name may stay (03 §11.2 matching, §11.5 rerun rule).
+/// Whether a Job that stands under our name may stay.
 public sealed interface JobFate {
 
   /// It stays.
@@ -15,13 +15,13 @@ public sealed interface JobFate {
   /// @param why for the log
   record Delete(String why) implements JobFate {}
 
-  /// It stood for a failure that an edit has made void: it goes, and its stage is open again (L67).
+  /// It stood for a failure that an edit has made void: it goes, and its stage is open again.
   ///
   /// @param why for the log
   record Reopen(String why) implements JobFate {}
 
   /// The fate of an unfinished Job, or of one that is processed. Unprocessed finished Jobs stay:
-  /// processing comes first (J18).
+  /// processing comes first.
   ///
   /// @param job a Job of ours
   /// @param ownerUid UID of the NodeWright as it is now
@@ -62,7 +62,7 @@ public sealed interface JobFate {
       return new Delete("the node's record is not at its stage");
     }
     if (spec.isEmpty()) {
-      // An uninstall whose package is gone from the spec cannot be compared and runs on (03 §11.2).
+      // An uninstall whose package is gone from the spec cannot be compared and runs on.
       return stage == Stage.UNINSTALL
           ? new Keep()
           : new Delete("the spec has no package " + job.key().ref().shown() + " any more");
@@ -97,7 +97,7 @@ public sealed interface JobFate {
     return new Delete("its stage must run again");
   }
 
-  /// Of an interrupt Job only the agent is compared, never what it runs (03 §11.2, I67).
+  /// Of an interrupt Job only the agent is compared, never what it runs.
   private static boolean matches(JobFacts job, JobTemplate wanted) {
     return job.key().stage().isInterrupt()
         ? job.template().agentImage().equals(wanted.agentImage())

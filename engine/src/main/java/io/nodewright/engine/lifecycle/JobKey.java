@@ -1,6 +1,6 @@
 package io.nodewright.engine.lifecycle;
 
-/// What a Job is for: the claim that its name makes (03 §2).
+/// What a Job is for: the claim that its name makes.
 ///
 /// @param nodeWright the NodeWright's name
 /// @param ref package and version; of an interrupt Job, the winner's

@@ -2,8 +2,8 @@ package io.nodewright.engine.lifecycle;
 
 import java.time.Instant;
 
-/// How a Job stands (03 §11). A suspended Job and one with `FailureTarget` are unfinished, and so
-/// is one that was taken away while a Pod of it still is on the node.
+/// How a Job stands. A suspended Job and one with `FailureTarget` are unfinished, and so is one
+/// that was taken away while a Pod of it still is on the node.
 public sealed interface JobPhase {
 
   /// Neither complete nor failed.

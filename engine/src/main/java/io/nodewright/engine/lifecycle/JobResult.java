@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// What a finished or failing Job changes in the node's record (03 §11.3, §11.4, §12.4). Evidence
-/// updates an entry that is open at the Job's stage; it never creates one (LW5, LX1).
+/// What a finished or failing Job changes in the node's record. Evidence updates an entry that is
+/// open at the Job's stage; it never creates one.
 ///
 /// @param put records that change
 /// @param remove records that go
@@ -53,8 +53,8 @@ public record JobResult(
     };
   }
 
-  /// What the Pods of an unfinished Job change (03 §12.4): the first genuine failure makes the
-  /// stage `erroring`, later ones count; a running retry changes nothing.
+  /// What the Pods of an unfinished Job change: the first genuine failure makes the stage
+  /// `erroring`, later ones count; a running retry changes nothing.
   public static JobResult ofAttempts(
       JobFacts job, Map<PackageRef, PackageRecord> entries, Evidence evidence) {
     PackageRecord entry = entries.get(job.key().ref());
@@ -79,11 +79,11 @@ public record JobResult(
       Predicate<PackageRef> interruptFollows) {
     Stage stage = job.key().stage();
     if (entry.isEmpty() || !entry.get().openAt(stage)) {
-      return NOTHING; // an old Job's success, or one that is recorded already (L107, J27, J28)
+      return NOTHING; // an old Job's success, or one that is recorded already
     }
     return switch (stage) {
       case APPLY, CONFIG, POST_INTERRUPT ->
-          put(entry.get().with(StageState.COMPLETE, evidence.restarts())); // 03 §12.3
+          put(entry.get().with(StageState.COMPLETE, evidence.restarts()));
       case UPGRADE -> upgraded(entry.get(), entries, evidence);
       case UNINSTALL ->
           interruptFollows.test(job.key().ref())
@@ -93,7 +93,7 @@ public record JobResult(
     };
   }
 
-  /// What is uninstalled waits for its interrupt (02 §4.8 #6).
+  /// What is uninstalled waits for its interrupt.
   private static PackageRecord uninstalled(PackageRecord entry) {
     return new PackageRecord(
         entry.ref(),
@@ -107,7 +107,7 @@ public record JobResult(
         entry.unknownMembers());
   }
 
-  /// An upgrade leaves no other version of the package behind (02 §4.3 row 2).
+  /// An upgrade leaves no other version of the package behind.
   private static JobResult upgraded(
       PackageRecord entry, Map<PackageRef, PackageRecord> entries, Evidence evidence) {
     SortedSet<PackageRef> others = new TreeSet<>();
@@ -121,15 +121,14 @@ public record JobResult(
     return new JobResult(put, others, false);
   }
 
-  /// A spent budget counts only with a genuine failure, seen now or recorded before (03 §11.3,
-  /// L70).
+  /// A spent budget counts only with a genuine failure, seen now or recorded before.
   private static JobResult ofFailed(
       JobFacts job, Optional<PackageRecord> entry, Evidence evidence) {
     if (entry.isEmpty() || !entry.get().openAt(job.key().stage())) {
       return NOTHING;
     }
     PackageRecord open = entry.get();
-    // Whatever Pods are left: a failure that made it erroring may be gone from them (03 §11.5).
+    // Whatever Pods are left: a failure that made it erroring may be gone from them.
     boolean recordedBefore = open.state() == StageState.ERRORING;
     if (!evidence.genuineFailure() && !recordedBefore) {
       return NOTHING;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The part of a package Job's Pod template that is compared with the spec (03 §11.2). Two equal
-/// templates do the same work; timeouts, tolerations and operator settings are left out on purpose.
+/// The part of a package Job's Pod template that is compared with the spec. Two equal templates do
+/// the same work; timeouts, tolerations and operator settings are left out on purpose.
 ///
 /// @param initContainers names of the init containers, in order
 /// @param packageImage image of the copy container
@@ -36,7 +36,7 @@ public record JobTemplate(
     configKeys = Collections.unmodifiableSortedSet(new TreeSet<>(configKeys));
   }
 
-  /// The template that a package stage has by the spec (03 §8).
+  /// The template that a package stage has by the spec.
   ///
   /// @param operatorAgentImage the agent image where the package names none
   /// @param deliveredKeys keys of the package's ConfigMap as it is: a key that only the spec has is
@@ -52,7 +52,7 @@ public record JobTemplate(
         deliveredKeys);
   }
 
-  /// Names of the copy, work and check containers (03 §8); no hyphen before `check`.
+  /// Names of the copy, work and check containers; no hyphen before `check`.
   public static List<String> containerNames(String packageName, Stage stage) {
     String prefix =
         packageName.substring(0, Math.min(packageName.length(), LONGEST_CONTAINER_PREFIX));
@@ -61,7 +61,7 @@ public record JobTemplate(
   }
 
   /// Whether a Job with this template does what `wanted` asks. Resources that the spec does not set
-  /// are not compared, since a LimitRange may have filled them in (03 §11.2).
+  /// are not compared, since a LimitRange may have filled them in.
   public boolean matches(JobTemplate wanted) {
     boolean sameResources =
         switch (wanted.resources) {

@@ -12,7 +12,7 @@ public sealed interface Limit {
   ///
   /// @param duration never negative
   record Given(Duration duration) implements Limit {
-    /// Refuses a negative duration; admission refuses it before (V18, V27).
+    /// Refuses a negative duration; admission refuses it before.
     ///
     /// @throws IllegalArgumentException when it is negative
     public Given {

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a package has to do next on a node (02 §4.1 to §4.10), apart from whether it may do it now.
+/// What a package has to do next on a node, apart from whether it may do it now.
 public sealed interface NextStage {
 
   /// Nothing: it is done, or gone and not wanted.
@@ -19,10 +19,10 @@ public sealed interface NextStage {
 
   /// A stage is to begin.
   ///
-  /// @param record as it has to be stored before the Job is created (LW3)
+  /// @param record as it has to be stored before the Job is created
   record Begin(PackageRecord record) implements NextStage {}
 
-  /// The stage's Job failed for good; nothing runs until somebody clears it (02 §4.14).
+  /// The stage's Job failed for good; nothing runs until somebody clears it.
   ///
   /// @param record the stored one
   record TimedOut(PackageRecord record) implements NextStage {}
@@ -33,12 +33,12 @@ public sealed interface NextStage {
   record OwesInterrupt(PackageRecord record) implements NextStage {}
 
   /// Its uninstall's interrupt is done: the record goes, whether its uninstall is still asked for
-  /// or not (02 §4.8 #9).
+  /// or not.
   ///
   /// @param record the stored one
   record Remove(PackageRecord record) implements NextStage {}
 
-  /// A running uninstall was cancelled: its Job goes first, then the package starts over (02 §4.9).
+  /// A running uninstall was cancelled: its Job goes first, then the package starts over.
   ///
   /// @param record as it has to be once the Job is gone
   record Cancel(PackageRecord record) implements NextStage {}
@@ -47,9 +47,8 @@ public sealed interface NextStage {
   ///
   /// @param spec the package
   /// @param entries the node's record
-  /// @param failedForGood whether the Job of the recorded stage stands as failed and processed (02
-  ///   §1.2)
-  /// @param uninstall whether its uninstall is asked for (LD2)
+  /// @param failedForGood whether the Job of the recorded stage stands as failed and processed
+  /// @param uninstall whether its uninstall is asked for
   /// @param changedKeys config keys whose change is being rolled out
   static NextStage of(
       PackageSpec spec,

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// All that a node remembers for one NodeWright (02 §2.1), or why that cannot be read (02 §4.21).
+/// All that a node remembers for one NodeWright, or why that cannot be read.
 public sealed interface NodeState {
 
-  /// Nothing recorded: equal to an absent annotation and to `{}` (LR3).
+  /// Nothing recorded: equal to an absent annotation and to `{}`.
   NodeState EMPTY = new Known(Collections.emptySortedMap());
 
   /// This record as it is copied to a status: without what only the node keeps.
@@ -17,7 +17,6 @@ public sealed interface NodeState {
   /// A record that was understood.
   ///
   /// @param entries the packages' records by name and version; an absent one means not installed
-  ///   (LR1)
   record Known(SortedMap<PackageRef, PackageRecord> entries) implements NodeState {
     /// Copies the entries.
     public Known {

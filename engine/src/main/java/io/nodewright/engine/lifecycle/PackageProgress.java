@@ -4,18 +4,18 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/// Definitions on one package of one node (02 §3), from the record and the spec alone.
+/// Definitions on one package of one node, from the record and the spec alone.
 public final class PackageProgress {
 
   private PackageProgress() {}
 
-  /// Whether its uninstall is asked for (LD2).
+  /// Whether its uninstall is asked for.
   public static boolean uninstallRequested(PackageSpec spec, boolean nodeWrightDeleting) {
     return spec.uninstallEnabled() && (spec.uninstallApply() || nodeWrightDeleting);
   }
 
   /// Whether a stage in flight has to end although the NodeWright is being deleted: the uninstall
-  /// of its package may not begin before (02 §4.8 #2), also where its Job was lost.
+  /// of its package may not begin before, also where its Job was lost.
   ///
   /// @param record at the stage
   /// @param uninstall whether the package's uninstall is asked for
@@ -29,14 +29,13 @@ public final class PackageProgress {
   }
 
   /// Whether the package still counts on this node: all do but those whose uninstall is asked for
-  /// and done (LD4).
+  /// and done.
   public static boolean active(
       PackageSpec spec, Map<PackageRef, PackageRecord> entries, boolean nodeWrightDeleting) {
     return !uninstallRequested(spec, nodeWrightDeleting) || entries.containsKey(spec.ref());
   }
 
-  /// Whether an interrupt is owed: its own while the flag is set, or one of a changed config key
-  /// (LD5).
+  /// Whether an interrupt is owed: its own while the flag is set, or one of a changed config key.
   public static boolean owesInterrupt(
       PackageSpec spec, PackageRecord entry, Collection<String> changedKeys) {
     boolean own = entry.interruptPending() && spec.interrupt() instanceof Interrupt.Of;
@@ -51,7 +50,7 @@ public final class PackageProgress {
                     .anyMatch(pattern -> ConfigKeyPattern.matches(pattern, key)));
   }
 
-  /// Whether the package is done on the node with these entries (LD6).
+  /// Whether the package is done on the node with these entries.
   public static boolean done(
       PackageSpec spec, Map<PackageRef, PackageRecord> entries, Collection<String> changedKeys) {
     PackageRecord entry = entries.get(spec.ref());
@@ -65,7 +64,7 @@ public final class PackageProgress {
     };
   }
 
-  /// Whether the package is done, and no other recorded version makes it run again (02 §4.5).
+  /// Whether the package is done, and no other recorded version makes it run again.
   public static boolean doneForGood(
       PackageSpec spec, Map<PackageRef, PackageRecord> entries, Collection<String> changedKeys) {
     return done(spec, entries, changedKeys)
@@ -73,7 +72,7 @@ public final class PackageProgress {
   }
 
   /// Whether another version ran since the run that is recorded, so that a failure of it counts no
-  /// more (02 §4.5).
+  /// more.
   public static boolean ranSince(PackageSpec spec, Map<PackageRef, PackageRecord> entries) {
     PackageRecord entry = entries.get(spec.ref());
     return entry != null
@@ -81,7 +80,7 @@ public final class PackageProgress {
         && new RecordedVersions(spec, entries).ranSince(entry);
   }
 
-  /// Whether the node is complete: every active package done, none in the uninstall cycle (LD7).
+  /// Whether the node is complete: every active package done, none in the uninstall cycle.
   ///
   /// @param changedKeys changed config keys by package name
   public static boolean nodeComplete(

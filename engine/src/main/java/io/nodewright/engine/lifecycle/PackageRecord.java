@@ -4,19 +4,18 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a node remembers of one package: one member of the annotation `nodeState_<nw>` (02 §2.1).
+/// What a node remembers of one package: one member of the annotation `nodeState_<nw>`.
 ///
 /// @param ref name and version
 /// @param image the bare image of the spec, without tag or digest
 /// @param containerSha the pinned digest of the recorded run; empty when none is pinned
 /// @param stage the current stage
 /// @param state how far that stage is
-/// @param restarts failed attempts of the current stage, 0 or more (03 §12.3)
-/// @param interruptPending whether the package's own interrupt is still owed on this node (02 §2.2)
+/// @param restarts failed attempts of the current stage, 0 or more
+/// @param interruptPending whether the package's own interrupt is still owed on this node
 /// @param sequence place of this run of the package among the runs of its recorded versions: a
 ///   later run has a higher one; 0 for the only one, and where an older operator wrote none
 /// @param unknownMembers members that something newer wrote, as JSON text by name; kept untouched
-///   (LR5)
 /// @param configDigest identifies the configMap that the `config` stage last started with; empty if
 ///   unknown
 public record PackageRecord(
@@ -63,7 +62,7 @@ public record PackageRecord(
             : Collections.unmodifiableSortedMap(new TreeMap<>(unknownMembers));
   }
 
-  /// A record of a stage that starts now, for the package as the spec has it (LW7).
+  /// A record of a stage that starts now, for the package as the spec has it.
   public static PackageRecord starting(PackageSpec spec, Stage stage, boolean interruptPending) {
     return new PackageRecord(
         spec.ref(),
@@ -77,8 +76,8 @@ public record PackageRecord(
         Collections.emptySortedMap());
   }
 
-  /// This record moved to another stage: restarts start over, image and digest come from the spec
-  /// (LW7), and what is unknown to us stays.
+  /// This record moved to another stage: restarts start over, image and digest come from the spec,
+  /// and what is unknown to us stays.
   public PackageRecord movedTo(Stage next, PackageSpec spec) {
     boolean pending = interruptPending && next != Stage.POST_INTERRUPT && !next.inUninstallLane();
     return new PackageRecord(
@@ -165,12 +164,12 @@ public record PackageRecord(
     return stage == wanted && state == wantedState;
   }
 
-  /// Whether a Job of `wanted` may still change this record (LW5).
+  /// Whether a Job of `wanted` may still change this record.
   public boolean openAt(Stage wanted) {
     return stage == wanted && state.open();
   }
 
-  /// Whether the package is in the uninstall cycle (LD3).
+  /// Whether the package is in the uninstall cycle.
   public boolean inUninstallCycle() {
     return stage.inUninstallLane();
   }

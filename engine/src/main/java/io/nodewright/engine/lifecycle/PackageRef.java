@@ -1,7 +1,7 @@
 package io.nodewright.engine.lifecycle;
 
 /// A package at one version. The version is the literal text of the spec: `v1.2.3` and `1.2.3`
-/// differ (01 §0).
+/// differ.
 ///
 /// @param name the package's key in `spec.packages`; never blank
 /// @param version the version as written in the spec; never blank
@@ -21,7 +21,7 @@ public record PackageRef(String name, String version) implements Comparable<Pack
     }
   }
 
-  /// Reads a unique name such as `tuning|1.2.3` (01 §0).
+  /// Reads a unique name such as `tuning|1.2.3`.
   ///
   /// @throws IllegalArgumentException naming the wrong part
   public static PackageRef parse(String key) {
@@ -42,8 +42,8 @@ public record PackageRef(String name, String version) implements Comparable<Pack
     return name + ":" + version;
   }
 
-  /// Orders by unique name, as the members of the node annotation are (02 §2.1). The unique names
-  /// are not built for it: maps of records compare all the time.
+  /// Orders by unique name, as the members of the node annotation are. The unique names are not
+  /// built for it: maps of records compare all the time.
   @Override
   public int compareTo(PackageRef other) {
     int byName = name.compareTo(other.name);

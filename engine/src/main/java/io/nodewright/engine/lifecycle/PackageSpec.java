@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A package as the spec wants it (01 §3), decoded.
+/// A package as the spec wants it, decoded.
 ///
 /// @param ref name and version
 /// @param image the bare repository
@@ -51,14 +51,14 @@ public record PackageSpec(
   }
 
   /// The image that the kubelet pulls: by digest when one is pinned, else by version, in which `+`
-  /// cannot stand (03 §8.1).
+  /// cannot stand.
   public String pulledImage() {
     return containerSha.isEmpty()
         ? image + ":" + ref.version().replace('+', '-')
         : image + "@" + containerSha;
   }
 
-  /// The agent image of this package (03 §8.1).
+  /// The agent image of this package.
   public String agentImage(String operatorAgentImage) {
     return agentImageOverride.isEmpty() ? operatorAgentImage : agentImageOverride;
   }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// What the other versions that a node remembers of a package mean for it (02 §4.3, §4.5).
+/// What the other versions that a node remembers of a package mean for it.
 final class RecordedVersions {
 
   private final PackageSpec spec;
@@ -24,7 +24,7 @@ final class RecordedVersions {
 
   /// The stage at which a package that is recorded as complete has to run again: `upgrade` when a
   /// lower version was put on the host since, `apply` when another one was begun since and not
-  /// ended; empty when it need not (02 §4.5).
+  /// ended; empty when it need not.
   Optional<Stage> runsAgain() {
     PackageRecord entry = entries.get(spec.ref());
     if (entry == null

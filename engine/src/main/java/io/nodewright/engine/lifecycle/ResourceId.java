@@ -1,6 +1,6 @@
 package io.nodewright.engine.lifecycle;
 
-/// The names under which an agent remembers what it did (03 §8.3).
+/// The names under which an agent remembers what it did.
 public final class ResourceId {
 
   private ResourceId() {}

@@ -2,7 +2,7 @@ package io.nodewright.engine.lifecycle;
 
 import java.math.BigDecimal;
 
-/// Requests and limits of a package's containers: all four or none (01 §3).
+/// Requests and limits of a package's containers: all four or none.
 public sealed interface Resources {
 
   /// None set; the namespace's LimitRange may fill in.
@@ -22,7 +22,7 @@ public sealed interface Resources {
   /// @param text as written
   /// @param value its number
   record Amount(String text, BigDecimal value) {
-    /// Equal numbers are equal amounts, whatever the text (03 §11.2).
+    /// Equal numbers are equal amounts, whatever the text.
     @Override
     public boolean equals(Object other) {
       return other instanceof Amount amount && value.compareTo(amount.value) == 0;

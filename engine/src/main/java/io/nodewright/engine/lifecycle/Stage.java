@@ -2,8 +2,7 @@ package io.nodewright.engine.lifecycle;
 
 import java.util.Optional;
 
-/// The phase a package is in on a node: exactly these seven words (02 §1.1). A check is never a
-/// stage.
+/// The phase a package is in on a node: exactly these seven words. A check is never a stage.
 public enum Stage {
   UNINSTALL("uninstall", 0),
   UNINSTALL_INTERRUPT("uninstall-interrupt", 1),
@@ -26,23 +25,23 @@ public enum Stage {
     return word;
   }
 
-  /// Whether this stage comes before `other` in the progress order of 02 §1.1; `apply` and
-  /// `upgrade` are equal.
+  /// Whether this stage comes before `other` in a package's lifecycle; `apply` and `upgrade` are
+  /// equal.
   public boolean before(Stage other) {
     return progress < other.progress;
   }
 
-  /// Whether this stage comes after `other` in the progress order of 02 §1.1.
+  /// Whether this stage comes after `other` in a package's lifecycle.
   public boolean after(Stage other) {
     return progress > other.progress;
   }
 
-  /// Whether the stage belongs to the uninstall lane (02 §1.1, LD3).
+  /// Whether the stage belongs to the uninstall lane.
   public boolean inUninstallLane() {
     return this == UNINSTALL || this == UNINSTALL_INTERRUPT;
   }
 
-  /// Whether an interrupt Job, not a package Job, runs this stage (02 §1.1).
+  /// Whether an interrupt Job, not a package Job, runs this stage.
   public boolean isInterrupt() {
     return this == INTERRUPT || this == UNINSTALL_INTERRUPT;
   }

@@ -2,7 +2,7 @@ package io.nodewright.engine.lifecycle;
 
 import java.util.Optional;
 
-/// How far a package's stage is: exactly these five words (02 §1.2).
+/// How far a package's stage is: exactly these five words.
 public enum StageState {
   IN_PROGRESS("in_progress"),
   /// At least one genuine failure was seen and no success yet; stays while a retry runs.

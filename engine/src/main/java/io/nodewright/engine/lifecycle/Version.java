@@ -5,9 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// A semantic version as 01 §0 takes it: a leading `v` is optional, `1` and `1.2` are short for
-/// `1.0.0` and `1.2.0`, a pre-release is lower than its release, build metadata does not count
-/// (LD12).
+/// A semantic version: a leading `v` is optional, `1` and `1.2` are short for `1.0.0` and `1.2.0`,
+/// a pre-release is lower than its release, build metadata does not count.
 public final class Version implements Comparable<Version> {
 
   private final List<BigInteger> numbers;
@@ -48,7 +47,7 @@ public final class Version implements Comparable<Version> {
         new Version(List.of(numbers), dash < 0 ? List.of() : List.of(pre.split("\\.", -1))));
   }
 
-  /// Whether `left` is lower than `right`; false when either is no version (01 §6.4).
+  /// Whether `left` is lower than `right`; false when either is no version.
   public static boolean lower(String left, String right) {
     Optional<Version> a = parse(left);
     Optional<Version> b = parse(right);

@@ -5,8 +5,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Whether earlier NodeWrights let this one work on a node (05 §12.2). A node is known by its place
-/// among all nodes, in the order of their names.
+/// Whether earlier NodeWrights let this one work on a node. A node is known by its place among all
+/// nodes, in the order of their names.
 public final class OrderGate {
 
   /// Nobody goes before.
@@ -94,7 +94,7 @@ public final class OrderGate {
   }
 
   /// The barrier that holds the whole NodeWright: an unfinished `sequencing: all` of a smaller
-  /// priority number (02-LS5); empty when there is none.
+  /// priority number; empty when there is none.
   public Optional<Closed> barrier() {
     for (Closer closer : closers) {
       if (closer.everywhere()) {

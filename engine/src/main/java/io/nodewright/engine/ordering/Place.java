@@ -2,8 +2,7 @@ package io.nodewright.engine.ordering;
 
 import java.util.Comparator;
 
-/// A NodeWright's place in the total order: ascending priority, then ascending name in byte order
-/// (05 §12.1).
+/// A NodeWright's place in the total order: ascending priority, then ascending name in byte order.
 ///
 /// @param priority 1 or more; lower runs first
 /// @param name the NodeWright's name

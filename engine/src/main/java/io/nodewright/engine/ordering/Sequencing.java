@@ -1,6 +1,6 @@
 package io.nodewright.engine.ordering;
 
-/// How a NodeWright holds back later ones (05 §12.2).
+/// How a NodeWright holds back later ones.
 public enum Sequencing {
   /// Each node moves on by itself.
   NODE,

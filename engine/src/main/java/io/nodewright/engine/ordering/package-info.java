@@ -1,5 +1,4 @@
-/// Whose turn it is: priority and sequencing between NodeWrights, pause and disable (contract 05
-/// §12).
+/// Whose turn it is: priority and sequencing between NodeWrights, pause and disable.
 @NullMarked
 package io.nodewright.engine.ordering;
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// The score of a batch that is over, and what follows from it for the next (05 §7.1).
+/// The score of a batch that is over, and what follows from it for the next.
 ///
 /// @param state of the compartment after it
 /// @param news what is to be told
@@ -77,7 +77,7 @@ record BatchEvaluation(BatchState state, List<BatchNews> news) {
   }
 
   /// Members that run when batches are reset are the first batch, however many they are; what grows
-  /// from it is never larger than from a first batch (05 §9).
+  /// from it is never larger than from a first batch.
   private static int size(Strategy strategy, BatchState state, int members) {
     if (state.lastBatchSize() > 0) {
       return members;

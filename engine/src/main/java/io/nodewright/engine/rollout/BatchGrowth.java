@@ -1,6 +1,6 @@
 package io.nodewright.engine.rollout;
 
-/// The size of a compartment's next batch (05 §6.3).
+/// The size of a compartment's next batch.
 public final class BatchGrowth {
 
   private BatchGrowth() {}

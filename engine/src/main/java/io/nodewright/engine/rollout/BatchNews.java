@@ -2,10 +2,10 @@ package io.nodewright.engine.rollout;
 
 import java.util.List;
 
-/// What happened to a compartment's batches in a pass, to be told once (05 §15).
+/// What happened to a compartment's batches in a pass, to be told once.
 public sealed interface BatchNews {
 
-  /// A batch was admitted (RE1).
+  /// A batch was admitted.
   record Started(String compartment, int batch, List<String> nodes) implements BatchNews {
     /// Copies the nodes.
     public Started {
@@ -13,7 +13,7 @@ public sealed interface BatchNews {
     }
   }
 
-  /// A batch was scored (RE2).
+  /// A batch was scored.
   ///
   /// @param score percent
   /// @param threshold pass mark in percent
@@ -32,7 +32,7 @@ public sealed interface BatchNews {
     }
   }
 
-  /// A compartment stopped (RE3).
+  /// A compartment stopped.
   ///
   /// @param failedBatches in a row
   /// @param failedNodes erroring nodes of the compartment
@@ -40,6 +40,6 @@ public sealed interface BatchNews {
   record Stopped(String compartment, int failedBatches, int failedNodes, int population)
       implements BatchNews {}
 
-  /// A compartment that had batches is gone (RE5).
+  /// A compartment that had batches is gone.
   record Removed(String compartment) implements BatchNews {}
 }

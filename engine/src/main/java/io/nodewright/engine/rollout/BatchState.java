@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What a compartment remembers of its batches (05 §2.3); survives restarts in the status.
+/// What a compartment remembers of its batches; survives restarts in the status.
 ///
 /// @param currentBatch number of the batch that runs or comes next, from 1; 0 in [#NONE]
 /// @param consecutiveFailures failed batches in a row
@@ -28,7 +28,7 @@ public record BatchState(
   public static final BatchState NONE =
       new BatchState(0, 0, 0, 0, 0, false, false, Collections.emptySortedSet());
 
-  /// Before the first batch, and after a reset (05 §9).
+  /// Before the first batch, and after a reset.
   public static final BatchState FIRST =
       new BatchState(1, 0, 0, 0, 0, false, false, Collections.emptySortedSet());
 

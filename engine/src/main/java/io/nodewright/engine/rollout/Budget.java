@@ -1,6 +1,6 @@
 package io.nodewright.engine.rollout;
 
-/// How many nodes of a population may be worked on at once (05 §4).
+/// How many nodes of a population may be worked on at once.
 public sealed interface Budget {
 
   /// No limit: all at once.
@@ -17,7 +17,7 @@ public sealed interface Budget {
   record Percent(int percent) implements Budget {}
 
   /// The ceiling for that population, as status reports it: a count as given, a percentage rounded
-  /// down but at least 1, and 0 when nothing matches a percentage (05 §4).
+  /// down but at least 1, and 0 when nothing matches a percentage.
   default int ceiling(int population) {
     return switch (this) {
       case Unset _ -> population;

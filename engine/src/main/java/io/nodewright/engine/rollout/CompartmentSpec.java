@@ -1,6 +1,6 @@
 package io.nodewright.engine.rollout;
 
-/// A group of nodes with its own batches (05 §2.2).
+/// A group of nodes with its own batches.
 ///
 /// @param name unique in its policy; [#DEFAULT] for the rest
 /// @param selector which nodes; not looked at for the default compartment

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Which compartment each node is in (05 §5).
+/// Which compartment each node is in.
 public final class Compartments {
 
   private final SortedMap<String, CompartmentSpec> byName = new TreeMap<>();
@@ -33,8 +33,7 @@ public final class Compartments {
     named.forEach(c -> byName.put(c.name(), c));
   }
 
-  /// The only compartment of a NodeWright without a policy: fixed batches as large as the ceiling
-  /// (05 §4).
+  /// The only compartment of a NodeWright without a policy: fixed batches as large as the ceiling.
   public static Compartments flat(Budget budget, int population) {
     int size = Math.max(1, budget.ceiling(population));
     return new Compartments(
@@ -58,7 +57,7 @@ public final class Compartments {
     return Collections.unmodifiableSortedMap(byName);
   }
 
-  /// Assigns each node; a current member stays where its batch runs (05 §5).
+  /// Assigns each node; a current member stays where its batch runs.
   ///
   /// @param labels by node, in scope
   /// @param stays compartment by current member

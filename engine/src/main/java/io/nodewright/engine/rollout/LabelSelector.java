@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A Kubernetes label selector (01 §0). An empty one matches everything.
+/// A Kubernetes label selector. An empty one matches everything.
 ///
 /// @param matchLabels labels that must be equal
 /// @param expressions requirements that must all hold

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The members of a rollout while a pass changes them: since when each is one, and under which
-/// order number (05 §8). What stays of it is a [Membership]. A node is known by its place among the
-/// names in scope.
+/// order number. What stays of it is a [Membership]. A node is known by its place among the names
+/// in scope.
 final class Members {
 
   private final ByName<RolloutNode> scope;
@@ -75,7 +75,7 @@ final class Members {
     enter(adopted);
   }
 
-  /// Enters nodes at one time, later than all before, and in one order (05 §8.8).
+  /// Enters nodes at one time, later than all before, and in one order.
   void enter(SortedSet<String> nodes) {
     if (nodes.isEmpty()) {
       return;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a NodeWright remembers of its rollout (05 §2.3); survives restarts in the status.
+/// What a NodeWright remembers of its rollout; survives restarts in the status.
 ///
 /// @param pickedAt members and when they were picked (`nodePriority`)
 /// @param orderOffset entries that have left since ordering last restarted (`nodeOrderOffset`)
@@ -29,7 +29,7 @@ public record Membership(
   }
 
   /// The node's value of `SKYHOOK_NODE_ORDER`: the pinned one, else the offset plus its index by
-  /// (time, name); 0 for a node that is no member (05 §8.7 to §8.9).
+  /// (time, name); 0 for a node that is no member.
   public int orderOf(String node) {
     Integer pinned = order.get(node);
     if (pinned != null) {
@@ -49,7 +49,7 @@ public record Membership(
     return orderOffset + before;
   }
 
-  /// This membership with all batch states as before the first batch (05 §9); members stay members.
+  /// This membership with all batch states as before the first batch; members stay members.
   public Membership withBatchesReset() {
     SortedMap<String, BatchState> reset = new TreeMap<>();
     batches.forEach(
@@ -57,8 +57,7 @@ public record Membership(
     return new Membership(pickedAt, orderOffset, order, reset);
   }
 
-  /// This membership with ordering restarted at 0: present members are pinned anew by (time, name)
-  /// (05 §8.11).
+  /// This membership with ordering restarted at 0: present members are pinned anew by (time, name).
   public Membership withOrderRestarted() {
     List<Map.Entry<String, Instant>> members = new ArrayList<>(pickedAt.entrySet());
     members.sort(Map.Entry.comparingByValue()); // equal times stay in the order of names

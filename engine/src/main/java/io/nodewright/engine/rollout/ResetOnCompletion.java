@@ -1,6 +1,6 @@
 package io.nodewright.engine.rollout;
 
-/// What a NodeWright says about the reset of batch state on completion (05 §9).
+/// What a NodeWright says about the reset of batch state on completion.
 public enum ResetOnCompletion {
   /// It says nothing: the policy's setting holds, else reset.
   BY_POLICY,

@@ -10,9 +10,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The batch engine: drop, resume, evaluate, admit (05 §6). Slots and progress are derived from the
-/// nodes in each pass; only membership, order and batch state are remembered. A node is known by
-/// its place among the names in scope, and a group of nodes is a set of places.
+/// The batch engine: drop, resume, evaluate, admit. Slots and progress are derived from the nodes
+/// in each pass; only membership, order and batch state are remembered. A node is known by its
+/// place among the names in scope, and a group of nodes is a set of places.
 public final class Rollout {
 
   private final Compartments compartments;
@@ -50,7 +50,7 @@ public final class Rollout {
   /// @param compartments of the policy, or the flat one
   /// @param scope nodes in scope by name
   /// @param ignoreStops whether stopped compartments go on: only while the NodeWright is being
-  ///   deleted (05 §7.3)
+  ///   deleted
   /// @param now of the pass
   public static RolloutStep step(
       Membership memory,

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 ///
 /// @param labels of the node
 /// @param outcome how it ended, if it did
-/// @param eligible whether it may run stages but for membership (05 §3.4 tests 1 to 7)
+/// @param eligible whether it may run stages but for membership
 /// @param work what of the NodeWright works on it
 /// @param disruption what counts against the budget
 public record RolloutNode(
@@ -22,7 +22,7 @@ public record RolloutNode(
     this(labels, outcome, eligible, work, new Disruption(Disruption.Cordon.NONE, work == Work.JOB));
   }
 
-  /// How a node ended its part of a batch (05 §1).
+  /// How a node ended its part of a batch.
   public enum Outcome {
     NONE,
     COMPLETE,
@@ -54,7 +54,7 @@ public record RolloutNode(
     };
   }
 
-  /// Whether it is a running member once it is a member (05 §1).
+  /// Whether it is a running member once it is a member.
   boolean runs() {
     return eligible && outcome == Outcome.NONE;
   }

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// One pass of the batch engine (05 §6.2).
+/// One pass of the batch engine.
 ///
 /// @param membership what is to be remembered
 /// @param running members that may run stages; only those whose membership is stored already may

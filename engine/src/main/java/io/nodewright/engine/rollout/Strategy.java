@@ -1,6 +1,6 @@
 package io.nodewright.engine.rollout;
 
-/// How the batches of a compartment grow (05 §2.2, §6.3).
+/// How the batches of a compartment grow.
 public sealed interface Strategy {
 
   /// No strategy: the budget's ceiling is the batch size and nothing is scored.
@@ -22,7 +22,7 @@ public sealed interface Strategy {
   /// @param failureThreshold failed batches in a row that stop it; 0 for never
   /// @param safetyLimit progress in percent from which failures no longer stop or shrink
   record Thresholds(int batchThreshold, int failureThreshold, int safetyLimit) {
-    /// The defaults of 05 §2.2.
+    /// The API's defaults.
     public static final Thresholds DEFAULTS = new Thresholds(100, 0, 50);
   }
 }

@@ -2,13 +2,13 @@ package io.nodewright.engine.rollout;
 
 import java.util.List;
 
-/// Whether a node's taints let a NodeWright work on it (05 §3.3).
+/// Whether a node's taints let a NodeWright work on it.
 public final class TaintTolerance {
 
   private static final Toleration UNSCHEDULABLE =
       new Toleration("node.kubernetes.io/unschedulable", "Exists", "", "", Toleration.FOR_EVER);
 
-  /// The legacy runtime-required taint (01 §8.3).
+  /// The legacy runtime-required taint.
   public static final Taint LEGACY_RUNTIME_REQUIRED =
       new Taint("skyhook.nvidia.com", "runtime-required", "NoSchedule");
 
@@ -31,7 +31,7 @@ public final class TaintTolerance {
   ///
   /// @param taints of the node; `PreferNoSchedule` is only a hint and never blocks
   /// @param lifecycleExempt whether not-ready and unreachable are tolerated: a member with a
-  ///   package in progress or erroring, so that a reboot does not cost its slot (R12, R15)
+  ///   package in progress or erroring, so that a reboot does not cost its slot
   public List<Taint> untolerated(List<Taint> taints, boolean lifecycleExempt) {
     return taints.stream().filter(taint -> !tolerated(taint, lifecycleExempt)).toList();
   }

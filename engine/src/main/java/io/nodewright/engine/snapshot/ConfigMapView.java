@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A package's ConfigMap as it was seen (03 §10.1).
+/// A package's ConfigMap as it was seen.
 ///
 /// @param nodeWright owner by label
 /// @param ref package and version, from its annotations
@@ -14,8 +14,8 @@ import java.util.TreeMap;
 /// @param resourceVersion its version, for conditional writes
 /// @param ownerUid UID of its controller owner; empty when it has none
 /// @param deleting whether it has a deletion timestamp
-/// @param gateOpen whether it is marked that the gate of 02 §6 has opened for the data that the
-///   spec wants and that this does not have yet
+/// @param gateOpen whether it is marked that the config gate has opened for the data that the spec
+///   wants and that this does not have yet
 /// @param data its data
 public record ConfigMapView(
     String nodeWright,

@@ -3,7 +3,7 @@ package io.nodewright.engine.snapshot;
 import io.nodewright.engine.rollout.Taint;
 import java.time.Duration;
 
-/// The operator's settings that decisions depend on (08 §4).
+/// The operator's settings that decisions depend on.
 ///
 /// @param agentImage default agent image
 /// @param operatorVersion `v`-prefixed version of this operator
@@ -27,7 +27,7 @@ public record EngineSettings(
     Duration ttlFailed,
     Duration idleInterval) {
 
-  /// What an operator has that is told nothing but its agent image (08 §4).
+  /// What an operator has that is told nothing but its agent image.
   public static EngineSettings standard(String agentImage, String operatorVersion) {
     return new EngineSettings(
         agentImage,

@@ -1,6 +1,6 @@
 package io.nodewright.engine.snapshot;
 
-/// A node-metadata ConfigMap as it was seen (03 §10.2); its data is never read back.
+/// A node-metadata ConfigMap as it was seen; its data is never read back.
 ///
 /// @param nodeWright owner by label
 /// @param node the node it describes, from its annotation

@@ -7,8 +7,8 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import java.util.List;
 import java.util.Optional;
 
-/// What a node carries of one NodeWright in its annotations and labels (02 §2.1, §2.3). Texts are
-/// as stored, so that a write can name what it was decided on; an absent one is [#ABSENT].
+/// What a node carries of one NodeWright in its annotations and labels. Texts are as stored, so
+/// that a write can name what it was decided on; an absent one is [#ABSENT].
 ///
 /// @param state annotation `nodeState_<nw>`, read
 /// @param stateText the same as stored

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 /// @param unschedulable `spec.unschedulable`
 /// @param persistentCordon whether the annotation `runtimeRequiredCordon` is there
 /// @param untouched whether it carries no annotation under our prefix, of any NodeWright: only such
-///   a node is new (05 §13.2)
-/// @param ignored whether the label `ignore` is exactly `true` (05 §3.2)
+///   a node is new
+/// @param ignored whether the label `ignore` is exactly `true`
 /// @param bootId `status.nodeInfo.bootID`; empty when not reported
 /// @param records what it carries of each NodeWright, by NodeWright name
 /// @param conditions our node conditions, by NodeWright name
@@ -111,7 +111,7 @@ public record NodeView(
     return labels.getOrDefault("kubernetes.io/os", "linux").equals("linux");
   }
 
-  /// Who keeps it from being scheduled, as that NodeWright sees it (04 §4.3).
+  /// Who keeps it from being scheduled, as that NodeWright sees it.
   public CordonFacts cordon(String nodeWright) {
     SortedSet<String> others = new TreeSet<>();
     records.forEach(
@@ -164,7 +164,7 @@ public record NodeView(
         && marks.equals(other.marks);
   }
 
-  /// The conditions `<nw>/NotReady` and `<nw>/Erroring` of a node (02 §2.3).
+  /// The conditions `<nw>/NotReady` and `<nw>/Erroring` of a node.
   ///
   /// @param present whether both are there
   /// @param notReady status of `NotReady` is True

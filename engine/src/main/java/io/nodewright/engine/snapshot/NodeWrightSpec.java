@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// `spec` of a NodeWright, decoded and with its semantic defaults (01 §2).
+/// `spec` of a NodeWright, decoded and with its semantic defaults.
 ///
 /// @param nodeSelector nodes it is for; an empty one matches every node
 /// @param budget flat concurrency limit; [Budget.Unset] when none is given

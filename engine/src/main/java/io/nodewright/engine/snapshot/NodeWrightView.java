@@ -83,7 +83,7 @@ public record NodeWrightView(
     stoppedCompartments = ByName.copyOf(stoppedCompartments);
   }
 
-  /// Its place in the total order (05 §12.1).
+  /// Its place in the total order.
   public Place place() {
     return new Place(spec.priority(), name);
   }

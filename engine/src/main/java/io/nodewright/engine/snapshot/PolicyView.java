@@ -3,7 +3,7 @@ package io.nodewright.engine.snapshot;
 import io.nodewright.engine.rollout.CompartmentSpec;
 import java.util.List;
 
-/// A DeploymentPolicy as it was seen (01 §5).
+/// A DeploymentPolicy as it was seen.
 ///
 /// @param name its name
 /// @param defaults the compartment `__default__`

@@ -29,7 +29,7 @@ public record Refusal(
 
   /// Why it was refused.
   public enum Kind {
-    /// An object of somebody else holds the name (03 §11.1).
+    /// An object of somebody else holds the name.
     NAME_TAKEN,
     /// Admission, quota or another rule of the API server.
     REJECTED

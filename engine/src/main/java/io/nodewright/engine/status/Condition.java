@@ -2,7 +2,7 @@ package io.nodewright.engine.status;
 
 import java.time.Instant;
 
-/// A condition of a NodeWright (01 §4.3).
+/// A condition of a NodeWright.
 ///
 /// @param type such as `Ready`; deprecated twins carry the group's prefix, which the border adds
 /// @param deprecatedTwin whether this is the prefixed twin of a bare condition

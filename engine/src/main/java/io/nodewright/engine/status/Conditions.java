@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Collects the conditions of a NodeWright: keeps the transition time of what has not changed, and
-/// adds the deprecated twins (01 §4.3).
+/// adds the deprecated twins.
 public final class Conditions {
 
   private static final List<String> TWINNED =
@@ -36,7 +36,7 @@ public final class Conditions {
     }
   }
 
-  /// Sets the prefixed `Transition`, whose time also moves with reason and message (01 §4.3).
+  /// Sets the prefixed `Transition`, whose time also moves with reason and message.
   public void setTransition(boolean holds, String reason, String message) {
     add("Transition", true, holds, reason, message, true);
   }

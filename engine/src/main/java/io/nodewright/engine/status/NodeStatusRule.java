@@ -1,10 +1,10 @@
 package io.nodewright.engine.status;
 
-/// The status of a node: the first row of 02 §7.1 that holds.
+/// The status of a node: the first rule that applies.
 ///
 /// @param unreadable its record cannot be read
 /// @param paused the NodeWright is paused
-/// @param complete LD7 holds
+/// @param complete every package is complete
 /// @param disabled the NodeWright is disabled
 /// @param ignored the ignore label is on the node
 /// @param tainted a taint is not tolerated, or a foreign object holds a name of ours
@@ -27,32 +27,32 @@ public record NodeStatusRule(
   /// The status.
   public Status status() {
     if (unreadable) {
-      return Status.UNKNOWN; // 02-LN1
+      return Status.UNKNOWN;
     }
     if (paused) {
-      return Status.PAUSED; // 02-LN2
+      return Status.PAUSED;
     }
     if (complete) {
-      return Status.COMPLETE; // 02-LN3
+      return Status.COMPLETE;
     }
     if (disabled) {
-      return Status.DISABLED; // 02-LN4
+      return Status.DISABLED;
     }
     if (ignored) {
-      return Status.BLOCKED; // 02-LN5
+      return Status.BLOCKED;
     }
     if (tainted) {
       return timedOut ? Status.ERRORING : Status.BLOCKED; // a taint must not hide a failure
     }
     if (waitsForOrder) {
-      return Status.WAITING; // 02-LN7
+      return Status.WAITING;
     }
     if (timedOut) {
-      return Status.ERRORING; // 02-LN8
+      return Status.ERRORING;
     }
     if (policyMissing) {
-      return Status.UNKNOWN; // 02-LN9
+      return Status.UNKNOWN;
     }
-    return begun ? Status.IN_PROGRESS : Status.WAITING; // 02-LN10, LN11
+    return begun ? Status.IN_PROGRESS : Status.WAITING;
   }
 }

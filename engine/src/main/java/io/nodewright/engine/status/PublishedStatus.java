@@ -8,8 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 
-/// `status` of a NodeWright (01 §4.1): what is stored, or what is to be stored. Everything but the
-/// memory of batches, boot ids and config changes is a published result and never an input.
+/// `status` of a NodeWright: what is stored, or what is to be stored. Everything but the memory of
+/// batches, boot ids and config changes is a published result and never an input.
 ///
 /// @param status the roll-up; [Status#UNKNOWN] before the first pass
 /// @param present whether any status was stored yet
@@ -94,7 +94,7 @@ public record PublishedStatus(
         compartments);
   }
 
-  /// One compartment (01 §4.1).
+  /// One compartment.
   ///
   /// @param matched nodes assigned
   /// @param ceiling of its budget

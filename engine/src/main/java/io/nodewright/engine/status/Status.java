@@ -2,8 +2,7 @@ package io.nodewright.engine.status;
 
 import java.util.Optional;
 
-/// The status of a node for one NodeWright, or of a NodeWright: exactly these eight words (02
-/// §1.3).
+/// The status of a node for one NodeWright, or of a NodeWright: exactly these eight words.
 public enum Status {
   COMPLETE("complete"),
   BLOCKED("blocked"),

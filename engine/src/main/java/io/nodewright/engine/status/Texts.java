@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/// Texts of conditions that clients match on (01 §4.3, 02 §7.3).
+/// Texts of conditions that clients match on.
 public final class Texts {
 
   private static final int LISTED = 10;
@@ -39,13 +39,13 @@ public final class Texts {
 
   /// The message of `Ready`.
   ///
-  /// @param complete nodes on which LD7 holds, by name
+  /// @param complete nodes on which every package is complete, by name
   /// @param statuses status of each node in scope
   public static String ready(Collection<String> complete, SortedMap<String, Status> statuses) {
     Map<Status, List<String>> buckets = new EnumMap<>(Status.class);
     statuses.forEach(
         (node, status) -> {
-          if (status != Status.COMPLETE) { // those are listed by LD7
+          if (status != Status.COMPLETE) { // those are listed as complete
             buckets.computeIfAbsent(status, _ -> new ArrayList<>()).add(node);
           }
         });

@@ -1,5 +1,5 @@
 /// What is published: the status of nodes and of the NodeWright, its conditions and their texts,
-/// and the verdicts that all renderers share (contract 02 §7, 01 §4).
+/// and the verdicts that all renderers share.
 @NullMarked
 package io.nodewright.engine.status;
 

@@ -56,9 +56,7 @@ final class Numbers {
   /// Whether they are the numbers of these, too: what is the same object says the same.
   @SuppressWarnings("ReferenceEquality")
   boolean of(NodeWrightView otherSubject, @Nullable PolicyView otherPolicy, PublishedStatus other) {
-    return subject == otherSubject
-        && policy == otherPolicy
-        && status == other;
+    return subject == otherSubject && policy == otherPolicy && status == other;
   }
 
   /// The numbers; counted once, by who asks first.

@@ -39,8 +39,20 @@ class SeriesLifeTest {
   @Test
   void aWaitingNodeCountsOnceUnderItsMostSevereReason() {
     Decision idle = aNodeWright().decision();
-    List<Verdict> waits = Stream.of(Reason.WAITS_FOR_BATCH, Reason.TIMED_OUT).map(reason -> new Verdict("n1", "", reason, "", new Since.Unknown(), "")).toList();
-    metrics.decided(aNodeWright().fleet(), new Decision(idle.nodeWright(), List.of(), List.of(), waits, idle.status(), List.of(), idle.lookAgainAt()));
+    List<Verdict> waits =
+        Stream.of(Reason.WAITS_FOR_BATCH, Reason.TIMED_OUT)
+            .map(reason -> new Verdict("n1", "", reason, "", new Since.Unknown(), ""))
+            .toList();
+    metrics.decided(
+        aNodeWright().fleet(),
+        new Decision(
+            idle.nodeWright(),
+            List.of(),
+            List.of(),
+            waits,
+            idle.status(),
+            List.of(),
+            idle.lookAgainAt()));
     assertEquals(Set.of("StageFailed"), scrape().values("nodewright_waiting_nodes", "reason"));
 
     pass(aNodeWright());

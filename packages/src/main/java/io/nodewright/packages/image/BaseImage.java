@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// What a package's image stands on. The operator's copy container runs `/bin/sh`, `mkdir` and `cp`
-/// in it (contract 03 §8.2).
+/// in it.
 public sealed interface BaseImage {
 
   /// The word for a base of this computer's own programs.

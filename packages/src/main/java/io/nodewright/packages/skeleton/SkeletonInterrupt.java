@@ -54,7 +54,7 @@ public sealed interface SkeletonInterrupt {
     };
   }
 
-  /// The same as the agent gets it from the operator (contract 06 §11); empty for none.
+  /// The same as the agent gets it from the operator; empty for none.
   default String wire() {
     return switch (this) {
       case None() -> "";

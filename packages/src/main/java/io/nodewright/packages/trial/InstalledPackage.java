@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A package in its directory on the host, as the copy container leaves it (contract 06 §1, §15).
+/// A package in its directory on the host, as the copy container leaves it.
 ///
 /// @param host where the host's root lies
 /// @param source the package

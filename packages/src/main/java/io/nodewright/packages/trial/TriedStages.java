@@ -23,7 +23,7 @@ final class TriedStages {
 
   private static final String BANNER_END = "-".repeat(20) + "\n";
 
-  /// What the agent prints before a step (contract 06 §4).
+  /// What the agent prints before a step.
   private static final Pattern HEADER =
       Pattern.compile("[a-z-]+ (?<path>\\S+) \\[.*] \\[.*] Idempotence[.]\\w+ (True|False)");
 

@@ -95,7 +95,10 @@ record Picture(List<String> lines) {
   }
 
   private static boolean waits(Verdict verdict) {
-    return verdict.reason().severity() != Verdict.Severity.NONE && verdict.reason() != Verdict.Reason.WAITS_FOR_PODS_TO_BE_SEEN && verdict.reason() != Verdict.Reason.WAITS_FOR_JOB_TO_GO && verdict.reason() != Verdict.Reason.POD_PENDING;
+    return verdict.reason().severity() != Verdict.Severity.NONE
+        && verdict.reason() != Verdict.Reason.WAITS_FOR_PODS_TO_BE_SEEN
+        && verdict.reason() != Verdict.Reason.WAITS_FOR_JOB_TO_GO
+        && verdict.reason() != Verdict.Reason.POD_PENDING;
   }
 
   private static Optional<Verdict> verdict(Decision decision, String node, String packageName) {

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 class JavaApiTest {
   private static final Path BASELINE = PreviousRelease.FIXTURES.resolve("api-signatures.jar");
 
-  /// `api`, `engine` except `engine.internal`, the sandbox launcher, and the types that the launcher exposes.
+  /// `api`, `engine` except `engine.internal`, the sandbox launcher, and the types that the
+  /// launcher exposes.
   private static final Pattern PUBLIC_API =
       Pattern.compile(
           """

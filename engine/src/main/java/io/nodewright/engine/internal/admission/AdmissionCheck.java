@@ -2,7 +2,7 @@ package io.nodewright.engine.internal.admission;
 
 import io.nodewright.engine.internal.facts.NodeContext;
 
-/// One condition for starting work on a node. Checks run for every node in every reconcile and are
+/// One condition for starting work on a node. Checks run forevery node in every reconcile and are
 /// never cached, so they may read anything in the snapshot.
 ///
 /// A hold also stops a cordoned node between stages. A check that should only prevent new

@@ -129,7 +129,7 @@ public final class Batches {
         .orElseGet(Batches::oneByOne);
   }
 
-  /// While its policy is missing a deletion goes on node by node (05 §10); anything else is held
+  /// While its policy is missing a deletion continues node by node; anything else is held
   /// elsewhere.
   private static Compartments oneByOne() {
     return new Compartments(
@@ -141,7 +141,7 @@ public final class Batches {
         List.of());
   }
 
-  /// What the status remembers, with the resets of 05 §9 that a changed package version asks for.
+  /// What the status remembers, with the resets that a changed package version asks for.
   private Membership remembered() {
     PublishedStatus status = context.view().status();
     SortedMap<String, BatchState> batches = StopRecord.restored(context.view());
@@ -153,11 +153,11 @@ public final class Batches {
     if (!context.anyVersionChanged()) {
       return memory;
     }
-    Membership restarted = memory.withOrderRestarted(); // 05 §8.11
+    Membership restarted = memory.withOrderRestarted();
     return resets() ? restarted.withBatchesReset() : restarted;
   }
 
-  /// The setting `resetBatchStateOnCompletion` (05 §9).
+  /// The setting `resetBatchStateOnCompletion`.
   private boolean resets() {
     return switch (context.view().spec().resetOnCompletion()) {
       case YES -> true;
@@ -166,8 +166,8 @@ public final class Batches {
     };
   }
 
-  /// What is to be remembered, given the roll-up of this pass: a complete NodeWright remembers no
-  /// batches (05 §9). The last batch is evaluated first, by the pass that sees its nodes stored as
+  /// What is to be remembered, given the roll-up of this reconcile: a complete NodeWright remembers
+  /// no batches. The last batch is evaluated first, by the reconcile that sees its nodes stored as
   /// complete.
   public Membership membership(Status status) {
     boolean over = status == Status.COMPLETE && step.membership().pickedAt().isEmpty();

@@ -37,7 +37,7 @@ public final class RolloutNodes {
     return node.busy() ? Disruption.Cordon.PENDING : Disruption.Cordon.WANTED;
   }
 
-  /// Nodes that left the selector and still have the subject's cordon or an unfinished Job.
+  /// Nodes that left the selector and still have the NodeWright's cordon or an unfinished Job.
   static List<String> departed(ReconcileContext context, List<NodeView> outside) {
     return outside.stream()
         .filter(view -> !view.ignored() && view.record(context.name()).touched())
@@ -70,7 +70,7 @@ public final class RolloutNodes {
         && !node.busy();
   }
 
-  /// Whether the node is free again, though the deletion may go on elsewhere for long.
+  /// Whether the node is free again, though the deletion may continue elsewhere for long.
   public static boolean leftAlone(NodeContext node) {
     return deletionFinished(node) && !node.context().suspended();
   }

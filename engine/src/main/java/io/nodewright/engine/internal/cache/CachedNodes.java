@@ -19,7 +19,8 @@ final class CachedNodes {
   private Instant at = Instant.MIN;
   private ByName<CachedNode> nodes = ByName.empty();
 
-  /// A pass begins: what rests on something else, or was worked out later than now, is forgotten.
+  /// A reconcile begins: what rests on something else, or was worked out later than now, is
+  /// forgotten.
   void begin(Basis now, Instant time) {
     if (!now.equals(basis) || time.isBefore(at)) {
       nodes = ByName.empty();

@@ -34,7 +34,7 @@ final class NodeClass {
     return rollout;
   }
 
-  /// The plan for every member with this slot; empty if each needs its own.
+  /// The plan forevery member with this slot; empty if each needs its own.
   Optional<NodePlan> plan(Slot slot, ConfigGates gates) {
     for (Variant variant : variants) {
       if (variant.slot().equals(slot)) {

@@ -17,7 +17,7 @@ public final class Deletion {
     this.cases = scope.representatives();
   }
 
-  /// Why the deletion may not go on; empty when it may (LF2 to LF4).
+  /// Why the deletion may not continue; empty when it may.
   public Optional<DeletionHold> hold() {
     if (!context.view().deleting()) {
       return Optional.empty();
@@ -29,21 +29,21 @@ public final class Deletion {
             unreadable.add(name);
           }
         });
-    if (!unreadable.isEmpty()) { // 02-LF2
+    if (!unreadable.isEmpty()) {
       return Optional.of(
           new DeletionHold(
               "MalformedNodeState",
               "the state of node(s) %s cannot be read; repair or remove annotation nodeState_%s there"
                   .formatted(Texts.some(unreadable), context.name())));
     }
-    if (uninstallWork() && context.view().paused()) { // 02-LF3
+    if (uninstallWork() && context.view().paused()) {
       return Optional.of(
           new DeletionHold(
               "PausedWithPendingUninstall",
               "packages have to be uninstalled, but the NodeWright is paused; remove the pause"
                   + " annotation"));
     }
-    if (uninstallWork() && context.view().disabled()) { // 02-LF4
+    if (uninstallWork() && context.view().disabled()) {
       return Optional.of(
           new DeletionHold(
               "DisabledWithPendingUninstall",

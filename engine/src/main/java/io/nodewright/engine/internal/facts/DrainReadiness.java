@@ -49,7 +49,7 @@ public final class DrainReadiness {
             : List.of();
   }
 
-  /// Whether any package needs a quiet node now.
+  /// Whether any package needs a drained node now.
   public boolean needed() {
     return !gated.isEmpty();
   }
@@ -59,7 +59,7 @@ public final class DrainReadiness {
     return gated;
   }
 
-  /// Protected pods that hold the node, or would hold it once it is cordoned (04 §5.1).
+  /// Protected pods that hold the node, or would hold it once it is cordoned.
   public List<PodRef> heldBy() {
     LabelSelector selector = context.view().spec().protectedPods();
     if (!needed() || selector.empty()) {
@@ -135,8 +135,8 @@ public final class DrainReadiness {
     return step() instanceof QuietStep.Quiet;
   }
 
-  /// Whether the time for the drain is over (04 §8). While the NodeWright stands still none runs
-  /// out: the clock starts anew after that.
+  /// Whether the time for the drain is over. While the NodeWright stands still none runs out: the
+  /// clock starts again after that.
   public boolean timedOut() {
     return needed()
         && !context.suspended()
@@ -176,7 +176,7 @@ public final class DrainReadiness {
         && context.configMapRefusal(spec.ref()).isEmpty(); // it could not begin
   }
 
-  /// Nobody has to leave for a record that would outgrow the node, and so is not begun (02 §2.1).
+  /// Nobody has to leave for a record that would outgrow the node, and so is not begun.
   private boolean fits(PackageRecord record) {
     return node.entries().containsKey(record.ref())
         || RecordSize.excess(node, node.entries(), record) <= 0;

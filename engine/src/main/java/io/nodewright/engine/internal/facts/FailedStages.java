@@ -17,8 +17,8 @@ public final class FailedStages {
 
   private FailedStages() {}
 
-  /// The Job that stands as the mark that the entry's stage failed for good; empty until that Job
-  /// is processed.
+  /// The Job that stands as the mark that the entry's stage failed permanently; empty until that
+  /// Job is processed.
   public static Optional<JobFacts> mark(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (job.processed() && failed(node, job, entry)) {
@@ -28,8 +28,8 @@ public final class FailedStages {
     return Optional.empty();
   }
 
-  /// Whether the stage of that record failed for good: its Job is `Failed`, and processed or about
-  /// to be in this very pass because the record says `erroring`.
+  /// Whether the stage of that record failed permanently: its Job is `Failed`, and processed or
+  /// about to be in this very reconcile because the record says `erroring`.
   public static boolean include(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (failed(node, job, entry)) {
@@ -39,9 +39,9 @@ public final class FailedStages {
     return false;
   }
 
-  /// Whether the node is timed out by them (LN8): some active package is, and is not about to leave
-  /// that by its uninstall (02 §4.8 #3), since another version ran meanwhile (02 §4.5), or since
-  /// its Job is not what the spec asks for now and its stage begins anew (03 §11.2).
+  /// Whether the node is timed out by them: some active package is, and is not about to leave that
+  /// by its uninstall, since another version ran meanwhile, or since its Job is not what the spec
+  /// asks for now and its stage begins again.
   ///
   /// @param entries the node's record as stored, or as it will be
   public static boolean timeOut(NodeContext node, Map<PackageRef, PackageRecord> entries) {
@@ -61,7 +61,7 @@ public final class FailedStages {
     return false;
   }
 
-  /// Whether the Job that failed stays: otherwise the stage begins anew (03 §11.2).
+  /// Whether the Job that failed stays: otherwise the stage begins again.
   private static boolean stay(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (failed(node, job, entry) && node.keeps(job)) {

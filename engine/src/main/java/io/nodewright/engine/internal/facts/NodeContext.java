@@ -40,8 +40,8 @@ public final class NodeContext {
   }
 
   /// @param jobs our Jobs on the node, of every NodeWright
-  /// @param order why it is not the subject's turn there; empty when it is
-  /// @param member whether it is stored as a member (05 §1)
+  /// @param order why it is not the NodeWright's turn there; empty when it is
+  /// @param member whether it is stored as a member
   public NodeContext(
       ReconcileContext context,
       NodeView node,
@@ -102,8 +102,8 @@ public final class NodeContext {
     return facts().ownJobs();
   }
 
-  /// Jobs on the node that are at work, of every NodeWright, and own ones that will be: what a
-  /// pause suspended goes on by itself.
+  /// Jobs on the node that are in progress, of every NodeWright, and own ones that will be: what a
+  /// pause suspended continues by itself.
   public List<JobFacts> activeJobs() {
     return jobs().stream()
         .filter(
@@ -136,12 +136,12 @@ public final class NodeContext {
     return facts().taintStep();
   }
 
-  /// LD7, on the record as stored.
+  /// Whether the stored record has every package complete.
   public boolean complete() {
     return facts().complete();
   }
 
-  /// Whether it is stored as a member (05 §1).
+  /// Whether it is stored as a member.
   public boolean member() {
     return member;
   }
@@ -162,7 +162,7 @@ public final class NodeContext {
     return context.seen().busyNodes().containsKey(name());
   }
 
-  /// A foreign object under the name of a Job or ConfigMap that the node still needs (03 §11.1).
+  /// A foreign object under the name of a Job or ConfigMap that the node still needs.
   public Optional<Refusal> nameTaken() {
     return facts().nameTaken();
   }
@@ -172,7 +172,7 @@ public final class NodeContext {
     return new Reboot(this);
   }
 
-  /// Whether that Job may stay as it is (03 §11.2).
+  /// Whether that Job may stay as it is.
   public boolean keeps(JobFacts job) {
     return JobFate.of(job, context.view().uid(), entries(), context.packages(), context::template)
         instanceof JobFate.Keep;
@@ -183,7 +183,7 @@ public final class NodeContext {
   }
 
   /// Whether a package with uninstall enabled is recorded here: all that a deletion still has to do
-  /// on a node (LF5).
+  /// on a node.
   public boolean uninstallWork() {
     for (PackageSpec spec : context.packages().values()) {
       if (spec.uninstallEnabled() && entries().containsKey(spec.ref())) {

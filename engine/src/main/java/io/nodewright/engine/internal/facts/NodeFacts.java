@@ -21,14 +21,13 @@ import java.util.SortedMap;
 
 /// The facts derived from a node's record, taints and Jobs.
 ///
-/// @param record of the subject, as stored
+/// @param record of the NodeWright, as stored
 /// @param entries of the record; none when it cannot be read
-/// @param ownJobs the subject's Jobs there
+/// @param ownJobs the NodeWright's Jobs there
 /// @param unfinishedJob whether any of them is unfinished
-/// @param untolerated taints that keep the subject off the node
+/// @param untolerated taints that keep the NodeWright off the node
 /// @param nameTaken a foreign object under the name of a Job or ConfigMap that the node still needs
-///   (03 §11.1)
-/// @param complete LD7, on the record as stored
+/// @param complete whether the stored record has every package complete
 /// @param taintStep what is done about the runtime-required taint
 public record NodeFacts(
     NodeRecord record,
@@ -89,7 +88,7 @@ public record NodeFacts(
   }
 
   /// Whether a package is in progress or erroring, in this version or in the one before: what
-  /// exempts a member from lifecycle taints (05 §3.3).
+  /// exempts a member from lifecycle taints.
   private static boolean workBegun(
       ReconcileContext context, SortedMap<PackageRef, PackageRecord> entries) {
     for (PackageRecord entry : entries.values()) {

@@ -29,7 +29,7 @@ public final class Predecessors {
   /// The nodes that a NodeWright selects, and those on which it holds later ones back.
   public record Progress(NodeIndex index, BitSet inScope, BitSet incomplete) {}
 
-  /// The gate that earlier NodeWrights make for the subject.
+  /// The gate that earlier NodeWrights make for the NodeWright.
   public static OrderGate gate(
       FleetSnapshot seen, NodeWrightView self, Function<NodeWrightView, Progress> progress) {
     Place place = self.place();
@@ -84,7 +84,7 @@ public final class Predecessors {
   }
 
   /// A list of nodes that came back short opens no barrier: whether a node is gone is for the
-  /// other's own passes to find out, which look for it and drop it from the status.
+  /// other's own reconciles to find out, which look for it and drop it from the status.
   private static String notSeen(NodeWrightView other, ByName<NodeView> nodes) {
     Cursor<NodeView> seen = nodes.cursor();
     for (String name : other.status().nodeBootIds().keySet()) {
@@ -96,7 +96,7 @@ public final class Predecessors {
   }
 
   /// Not complete there; one that is being deleted holds back only while it has uninstall work
-  /// there, or a record that cannot be read may hide some (05 §12.2).
+  /// there, or a record that cannot be read may hide some.
   private static boolean holdsBack(NodeWrightView other, NodeRecord record) {
     if (other.deleting() && !mayUninstall(other, record)) {
       return false;

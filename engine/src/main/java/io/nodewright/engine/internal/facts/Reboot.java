@@ -24,10 +24,10 @@ public final class Reboot {
     this.node = node;
   }
 
-  /// Whether the node is to be reset now. A record that cannot be read waits for its repair first
-  /// (02 §4.21). One that an uninstall has begun on waits for its end: a package that lost its
-  /// record would read as uninstalled, and its host would keep half of it. A deletion applies
-  /// nothing again, so nothing is reset for it.
+  /// Whether the node is to be reset now. A record that cannot be read waits for its repair first.
+  /// One that an uninstall has begun on waits for its end: a package that lost its record would
+  /// read as uninstalled, and its host would keep half of it. A deletion applies nothing again, so
+  /// nothing is reset for it.
   public boolean due() {
     return unhandled() && !node.context().view().deleting() && !uninstalling();
   }
@@ -49,7 +49,7 @@ public final class Reboot {
   }
 
   /// Whether an uninstall has begun there that can come to its end: not one of a version that the
-  /// spec has no more, which is left over for people to clear (02 §4.11).
+  /// spec has no more, which is left over for people to clear.
   static boolean uninstalling(NodeWrightView nodeWright, NodeRecord record) {
     if (!(record.state() instanceof NodeState.Known(var entries))) {
       return false;

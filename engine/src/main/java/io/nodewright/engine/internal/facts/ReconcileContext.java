@@ -127,7 +127,7 @@ public final class ReconcileContext {
   }
 
   /// Config keys whose change is being rolled out, by package. Those of packages that are gone from
-  /// the spec, or have another version than when they were stored, are forgotten (02 §4.3, §4.7).
+  /// the spec, or have another version than when they were stored, are forgotten.
   public SortedMap<String, List<String>> changedKeys() {
     return changedKeys;
   }
@@ -182,7 +182,8 @@ public final class ReconcileContext {
     return refusedOn.contains(node) || refusedOn.contains("");
   }
 
-  /// Whether nothing in this pass may set one node apart from others: see [NodeContext#ordinary].
+  /// Whether nothing in this reconcile may set one node apart from others: see
+  /// [NodeContext#ordinary].
   public boolean ordinaryEverywhere() {
     return seen.busyNodes().isEmpty()
         && refusedOn.isEmpty()
@@ -230,7 +231,7 @@ public final class ReconcileContext {
         spec.ref(), ref -> ConfigDigest.of(spec, configMap(ref).orElseThrow().data()));
   }
 
-  /// Whether this is the first pass that publishes for the present generation.
+  /// Whether this is the first reconcile that publishes for the present generation.
   public boolean firstOfGeneration() {
     return view.status().conditions().stream()
         .noneMatch(condition -> condition.observedGeneration() == view.generation());
@@ -254,18 +255,17 @@ public final class ReconcileContext {
     return JobTemplate.of(spec, job.key().stage(), settings().agentImage(), keys);
   }
 
-  /// Whether nothing goes on anywhere for now: no stage begins, and the clock of a drain stands (04
-  /// §16).
+  /// Whether nothing continues anywhere for now: no stage begins, and the clock of a drain stands.
   public boolean suspended() {
     return view.paused() || view.disabled() || heldByPolicy();
   }
 
-  /// Whether a policy is named and absent (05 §10).
+  /// Whether a policy is named and absent.
   public boolean policyMissing() {
     return !view.spec().deploymentPolicy().isEmpty() && policy().isEmpty();
   }
 
-  /// Whether all stands still for want of the policy: a deletion goes on without it (05 §10).
+  /// Whether all stands still for want of the policy: a deletion continues without it.
   public boolean heldByPolicy() {
     return policyMissing() && !view.deleting();
   }

@@ -77,7 +77,7 @@ public final class RuntimeGate {
   }
 
   /// Whether the node is new and has to get the taint first: until then it is in no NodeWright's
-  /// scope, so that nothing is written there and it holds nobody back (05 §13.2).
+  /// scope, so that nothing is written there and it holds nobody back.
   public boolean heldOut(NodeView node) {
     return node.untouched() && step(node) instanceof TaintStep.Apply;
   }

@@ -23,7 +23,7 @@ public record Scope(
     ByName<NodeContext> representatives,
     List<NodeView> outside) {
   /// Which nodes a NodeWright selects, by place, not to be changed; new nodes that get their taint
-  /// first are nobody's (05 §3.1, §13.2).
+  /// first are nobody's.
   public static BitSet select(NodeWrightView nodeWright, NodeIndex index, RuntimeGate runtimeGate) {
     BitSet inScope = (BitSet) index.selected(nodeWright.spec().nodeSelector()).clone();
     inScope.and(index.linux());

@@ -82,12 +82,12 @@ public final class NodeIndex {
     return next;
   }
 
-  @SuppressWarnings("ReferenceEquality") // all passes over a snapshot have one roster
+  @SuppressWarnings("ReferenceEquality") // all reconciles over a snapshot have one roster
   private boolean isOf(FleetSnapshot now) {
     return seen == now;
   }
 
-  /// The selectors that passes ask for, each once.
+  /// The selectors that reconciles ask for, each once.
   private static List<LabelSelector> selectors(FleetSnapshot seen) {
     List<LabelSelector> all = new ArrayList<>();
     seen.nodeWrights().values().forEach(each -> add(all, each.spec().nodeSelector()));

@@ -154,13 +154,13 @@ public final class ConfigGates {
     return pending.stream().anyMatch(name -> !(steps.get(name) instanceof GateStep.Held));
   }
 
-  /// Whether any change waits for something that no event tells of (02 §6: look every 30 s).
+  /// Whether any change waits for something that no event tells of (look every 30 s).
   public boolean anyHeld() {
     return steps.values().stream().anyMatch(GateStep.Held.class::isInstance);
   }
 
   /// Sets the packages whose data is about to change back to `config` on that node: first their
-  /// Jobs that ran with the old data go, whatever became of them (LO3, 02 §4.6).
+  /// Jobs that ran with the old data go, whatever became of them.
   void reset(NodeContext node, NodeWork work) {
     for (PackageSpec spec : context.packages().values()) {
       ConfigDrift drift = drifts.get(spec.name());
@@ -217,7 +217,7 @@ public final class ConfigGates {
         .filter(refusal -> refusal.retryAt().isAfter(context.now()));
   }
 
-  /// What is to be remembered of changes that are being rolled out (LO2, LO6).
+  /// What is to be remembered of changes that are being rolled out.
   public SortedMap<String, List<String>> configUpdates() {
     SortedMap<String, List<String>> updates = new TreeMap<>(context.changedKeys());
     steps.forEach(

@@ -10,7 +10,7 @@ final class CordonEnd {
 
   private CordonEnd() {}
 
-  /// Releases what the NodeWright holds, with the patch of this pass.
+  /// Releases what the NodeWright holds, with the patch of this reconcile.
   static void run(NodeContext node, NodeWork work) {
     if (!node.record().cordons()) {
       return; // nearly always
@@ -25,9 +25,6 @@ final class CordonEnd {
     }
     work.then(
         node.event(
-            false,
-            "Cordon",
-            "Uncordon",
-            DrainTexts.released(node.context().name(), release))); // IE7
+            false, "Cordon", "Uncordon", DrainTexts.released(node.context().name(), release)));
   }
 }

@@ -35,7 +35,7 @@ public final class Departures {
     this.strayJobs = scope.index().strayJobs();
   }
 
-  /// What is done for every node that is not in scope.
+  /// What is done forevery node that is not in scope.
   ///
   /// @param outside the nodes that are there and not in scope
   public List<NodeActions> outOfScope(List<NodeView> outside) {
@@ -49,7 +49,7 @@ public final class Departures {
     return all;
   }
 
-  /// Jobs of a node that is no more go whatever their state (L99).
+  /// Jobs of a node that is no more go whatever their state.
   private Optional<NodeActions> gone(String node, List<JobFacts> jobs) {
     List<Action> actions = new ArrayList<>();
     jobs.stream()
@@ -71,7 +71,7 @@ public final class Departures {
   }
 
   /// A node out of scope: what still runs, or was suspended, runs to its end and is recorded; then
-  /// the status keys go, and the record stays (L97), also one that cannot be read.
+  /// the status keys go, and the record stays, also one that cannot be read.
   private Optional<NodeActions> left(NodeView view) {
     NodeContext node = new NodeContext(context, view);
     if (node.busy()) {
@@ -91,8 +91,8 @@ public final class Departures {
         : Optional.of(new NodeActions(view.name(), true, work.actions()));
   }
 
-  /// A suspended Job whose step wants a quiet node: nobody makes one out of scope. Nothing of it
-  /// runs, and its stage begins anew if the node comes back.
+  /// A suspended Job whose step wants a drained node: nobody makes one out of scope. Nothing of it
+  /// runs, and its stage begins again if the node comes back.
   private void endWhatCannotGoOn(NodeContext node, NodeWork work) {
     if (context.view().paused() || context.view().disabled()) {
       return;
@@ -107,7 +107,7 @@ public final class Departures {
                     new Action.DeleteJob(job, "its node was deselected while it was suspended")));
   }
 
-  /// Lets a node go for good: unfinished Jobs, keys and conditions of the NodeWright (LF6, LF7).
+  /// Lets a node go permanently: unfinished Jobs, keys and conditions of the NodeWright.
   public Optional<NodeActions> releaseNode(NodeContext node) {
     NodeWork work = new NodeWork(node);
     node.ownJobs().stream()
@@ -121,7 +121,7 @@ public final class Departures {
         : Optional.of(new NodeActions(node.name(), true, work.actions()));
   }
 
-  /// Whether nothing of ours is left on the node but what is kept (LF7).
+  /// Whether nothing of ours is left on the node but what is kept.
   public boolean released(NodeContext node) {
     return !node.unfinishedJob()
         && !node.record().cordons()
@@ -174,7 +174,7 @@ public final class Departures {
     addIf(keys, NodeEdit.Key.DRAIN_BLOCKED, record.drainBlockedText());
     if (permanently) {
       addIf(keys, NodeEdit.Key.REBOOTED, record.rebootedText());
-      // One that cannot be read may hide packages: it is left for people to repair (02 §4.19).
+      // One that cannot be read may hide packages: it is left for people to repair.
       boolean empty = record.state() instanceof NodeState.Known(var entries) && entries.isEmpty();
       if (empty) {
         addIf(keys, NodeEdit.Key.STATE, record.stateText());
@@ -190,7 +190,7 @@ public final class Departures {
     }
   }
 
-  /// Nodes in scope, and others that still carry something of the subject.
+  /// Nodes in scope, and others that still carry something of the NodeWright.
   public SortedMap<String, NodeContext> touchedAnywhere(Scope scope) {
     SortedMap<String, NodeContext> all = new TreeMap<>(scope.nodes());
     for (NodeView node : context.seen().nodes().values()) {

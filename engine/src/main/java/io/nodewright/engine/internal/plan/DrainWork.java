@@ -32,10 +32,10 @@ final class DrainWork {
     this.context = node.context();
   }
 
-  /// Takes the step of this pass.
+  /// Takes the step of this reconcile.
   ///
   /// @param held whether something holds the node as a whole: then nothing is called, the cordon
-  ///   stays, and the clock of the drain stands (04 §16)
+  ///   stays, and the clock of the drain stands
   static void run(NodeContext node, NodeWork work, boolean held) {
     DrainWork quiet = new DrainWork(node, work);
     if (!node.drain().needed()) {
@@ -64,8 +64,7 @@ final class DrainWork {
     work.edit(new NodeEdit.Cordon());
     switch (step) {
       case CordonStep.Cordon _ ->
-          work.then(
-              node.event(false, "Cordon", "Cordon", DrainTexts.cordoned(context.name()))); // IE6
+          work.then(node.event(false, "Cordon", "Cordon", DrainTexts.cordoned(context.name())));
       case CordonStep.Join _, CordonStep.Own _, CordonStep.Foreign _ -> {}
     }
   }
@@ -125,14 +124,14 @@ final class DrainWork {
                         "Drain",
                         "Drained",
                         DrainTexts.drained(
-                            context.name(), Duration.between(since, context.now()))))); // IE12
+                            context.name(), Duration.between(since, context.now())))));
     forget(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
     if (foreign) {
       emitForeign();
     }
   }
 
-  /// IE8, once while the foreign cordon stands.
+  /// Emitted once while the foreign cordon stands.
   private void emitForeign() {
     if (!node.record().cordons()) {
       work.emit(
@@ -142,7 +141,7 @@ final class DrainWork {
     }
   }
 
-  /// IE3, when the hold starts and when its pods change.
+  /// Emitted when the hold starts and when its pods change.
   private void emitHeld(List<PodRef> by) {
     for (PackageSpec spec : node.drain().gated()) {
       String note = DrainTexts.held(context.name(), spec.ref().key(), by);
@@ -153,7 +152,7 @@ final class DrainWork {
     }
   }
 
-  /// IE1, once per expiry.
+  /// Emitted once per expiry.
   private void emitTimeout(Instant since, List<PodRef> remaining) {
     String note =
         DrainTexts.timedOut(

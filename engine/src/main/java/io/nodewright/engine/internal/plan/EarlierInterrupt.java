@@ -17,7 +17,7 @@ import java.util.Optional;
 /// record changes.
 ///
 /// @param job that Job
-/// @param failed whether it is the mark of an interrupt that failed for good: people clear that
+/// @param failed whether it is the mark of an interrupt that failed permanently: people clear that
 record EarlierInterrupt(JobFacts job, boolean failed) {
 
   /// An earlier Job under the name that the new one needs, or of packages that the new one is for.
@@ -42,7 +42,7 @@ record EarlierInterrupt(JobFacts job, boolean failed) {
   }
 
   /// A success of an interrupt of another kind that did for one of these packages too: it would
-  /// vouch for a member of this one (LM10).
+  /// vouch for a member of this one.
   private static boolean ranBefore(JobFacts job, InterruptJob next) {
     return job.phase() instanceof JobPhase.Complete
         && job.processed()

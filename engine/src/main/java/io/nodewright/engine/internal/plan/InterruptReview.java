@@ -58,12 +58,12 @@ final class InterruptReview {
                     node.name(),
                     restarts,
                     job.restartAllowance(),
-                    cause.isEmpty() ? "" : "; last error: " + cause)); // IE4
+                    cause.isEmpty() ? "" : "; last error: " + cause));
       }
     }
   }
 
-  /// Tells of a Job that is seen first, by its name (IE13).
+  /// Reports a Job that is seen first, by its name.
   void emitStart(JobFacts job) {
     String note =
         "[%s] %s for packages %s (Job %s)"
@@ -100,7 +100,7 @@ final class InterruptReview {
           emit(
               false,
               "InterruptCompleted",
-              "[%s] %s complete".formatted(node.context().name(), word(job))); // IE14
+              "[%s] %s complete".formatted(node.context().name(), word(job)));
         }
       }
       case JobPhase.Failed failed -> {
@@ -113,14 +113,14 @@ final class InterruptReview {
                       node.context().name(),
                       job.name(),
                       node.name(),
-                      DrainTexts.shown(deadline(job)))); // IE5
+                      DrainTexts.shown(deadline(job))));
         }
       }
       case JobPhase.Unfinished _, JobPhase.Failing _, JobPhase.Lost _ -> {}
     }
   }
 
-  /// Members that are still covered by a Job whose success is recorded already (LM10).
+  /// Members that are still covered by a Job whose success is recorded already.
   void promote() {
     if (node.ownJobs().isEmpty()) {
       return; // a Job has to tell of it

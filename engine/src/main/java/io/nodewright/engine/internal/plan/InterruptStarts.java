@@ -85,8 +85,8 @@ final class InterruptStarts {
     }
   }
 
-  /// Whether the node is kept for an interrupt that is ready or starts in this pass: no other stage
-  /// begins (LM9).
+  /// Whether the node is kept for an interrupt that is ready or starts in this reconcile: no other
+  /// stage begins.
   boolean nodeClaimed() {
     return nodeClaimed;
   }
@@ -116,7 +116,7 @@ final class InterruptStarts {
     }
     InterruptJob job = job(lane, group);
     if (waitsForEarlier(job) || refused(job)) {
-      return; // may take long: others go on
+      return; // may take long: others continue
     }
     boolean another = nodeClaimed;
     nodeClaimed = true;
@@ -130,7 +130,7 @@ final class InterruptStarts {
     verdicts.notDrained(specOf(ref));
   }
 
-  /// No unfinished Job of any NodeWright, but others' suspended ones, which have no Pods (LX5).
+  /// No unfinished Job of any NodeWright, but others' suspended ones, which have no Pods.
   private boolean waitsForJobs(InterruptJob job) {
     Optional<JobFacts> atWork = node.activeJobs().stream().findFirst();
     if (atWork.isPresent()) {
@@ -175,7 +175,7 @@ final class InterruptStarts {
     for (PackageRef ref : job.covers()) {
       boolean host = ref.equals(job.key().ref());
       boolean skips = lane == Stage.INTERRUPT && !host;
-      move(ref, lane, skips ? StageState.SKIPPED : StageState.IN_PROGRESS); // LM6, LM13, LW3
+      move(ref, lane, skips ? StageState.SKIPPED : StageState.IN_PROGRESS);
     }
     work.then(new Action.CreateInterruptJob(job));
     report(
@@ -203,14 +203,14 @@ final class InterruptStarts {
   }
 
   /// Whether the reboot that would start now is one that the node has had, and that its host has
-  /// forgotten (05 §14).
+  /// forgotten.
   private boolean rebootedFor(InterruptJob job) {
     return job.interrupt().type() == Interrupt.Type.REBOOT
         && job.resourceId().equals(node.record().rebootedText());
   }
 
   /// Recorded complete without a Job, so that a host whose root is fresh after each boot does not
-  /// reboot for ever (RE7).
+  /// reboot forever.
   private void rebootIsDone(InterruptJob job) {
     for (PackageRef ref : job.covers()) {
       move(ref, job.key().stage(), StageState.IN_PROGRESS);

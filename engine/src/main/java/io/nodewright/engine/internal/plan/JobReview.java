@@ -37,7 +37,7 @@ final class JobReview {
   /// Reviews the Jobs.
   ///
   /// @param compare whether Jobs are compared with the spec: not while paused, nor on a node out of
-  ///   scope (03 §11.2)
+  ///   scope
   static void run(NodeContext node, NodeWork work, boolean compare) {
     JobReview review = new JobReview(node, work);
     for (JobFacts job : node.ownJobs()) {
@@ -72,11 +72,10 @@ final class JobReview {
           job,
           JobResult.ofFinished(job, work.entries(), evidence, this::interruptFollows),
           evidence);
-      work.then(
-          new Action.MarkJobProcessed(job, ttl(job))); // effects first, acknowledgement last (LW4)
+      work.then(new Action.MarkJobProcessed(job, ttl(job))); // effects first, acknowledgement last
       work.judged(job.key().ref());
     } else if (!job.hasTtl()) {
-      work.then(new Action.MarkJobProcessed(job, ttl(job))); // 03 §15
+      work.then(new Action.MarkJobProcessed(job, ttl(job)));
     }
   }
 
@@ -99,8 +98,8 @@ final class JobReview {
     interrupts.emitNeverBack(job);
   }
 
-  /// Whether an uninstall is followed by the package's interrupt (02 §4.8 #6): the spec has the
-  /// package at that version, with an interrupt.
+  /// Whether an uninstall is followed by the package's interrupt: the spec has the package at that
+  /// version, with an interrupt.
   private boolean interruptFollows(PackageRef ref) {
     PackageSpec spec = node.context().packages().get(ref.name());
     return spec != null && spec.ref().equals(ref) && spec.interrupt() instanceof Interrupt.Of;
@@ -156,7 +155,7 @@ final class JobReview {
     work.then(node.eventOnNodeWright(true, "State", "StageFailed", note));
   }
 
-  /// Of the genuine failed Pods the first and the latest stay (03 §12.2).
+  /// Of the genuine failed Pods the first and the latest stay.
   private void prune(JobFacts job) {
     if (job.attempts().size() < 3) {
       return;

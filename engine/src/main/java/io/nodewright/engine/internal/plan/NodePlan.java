@@ -27,12 +27,12 @@ import java.util.TreeMap;
 /// @param actions what is done; empty when nothing is
 /// @param status the node's status by what is stored: the resource says nothing of a node that a
 ///   write has yet to make true
-/// @param complete whether LD7 holds by what is stored
+/// @param complete whether every package is complete by what is stored
 /// @param published the record as it is copied to the status
 /// @param started stages that begin
 /// @param verdicts of the node and its packages
 /// @param podsWanted whether the node's pods have to be watched
-/// @param told what was told of and stands
+/// @param told what was reported and stands
 /// @param plain whether the conditions of the NodeWright have nothing to tell of the node
 /// @param changesAt when the plan may change by time alone; [Instant#MAX] when it does not
 public record NodePlan(
@@ -187,12 +187,12 @@ public record NodePlan(
   }
 
   /// Whether a complete node gives its cordon back now: an ignored one is left alone, and so is
-  /// every node of a disabled NodeWright (04 §14, §16).
+  /// every node of a disabled NodeWright.
   private static boolean letsGo(NodeContext node) {
     return node.unreadable().isEmpty() && !node.ignored() && !node.context().view().disabled();
   }
 
-  /// Nothing new is known of a node whose list runs: what was told of it stands.
+  /// Nothing new is known of a node whose list runs: what was reported it stands.
   private static SortedMap<String, String> stillEmitted(NodeContext node) {
     SortedMap<String, String> told = new TreeMap<>(node.context().emittedBefore());
     told.keySet().removeIf(key -> !key.startsWith(node.name() + " "));

@@ -41,7 +41,7 @@ final class NodeStatuses {
         .status();
   }
 
-  /// The two conditions on the node; written only when their status changes (02 §2.3).
+  /// The two conditions on the node; written only when their status changes.
   static void conditions(
       NodeContext node,
       NodeWork work,
@@ -55,7 +55,7 @@ final class NodeStatuses {
       return;
     }
     if (!stored.present() && slot.admittedNow()) {
-      return; // with its first stage, in the next pass
+      return; // with its first stage, in the next reconcile
     }
     var now = node.context().now();
     work.last(

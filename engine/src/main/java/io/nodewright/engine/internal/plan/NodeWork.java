@@ -42,7 +42,7 @@ final class NodeWork {
     this.entries = node.entries();
   }
 
-  /// The record as it will be after this pass's patch.
+  /// The record as it will be after this reconcile's patch.
   SortedMap<PackageRef, PackageRecord> entries() {
     return entriesAreOwn ? Collections.unmodifiableSortedMap(entries) : entries;
   }
@@ -82,8 +82,8 @@ final class NodeWork {
     edit(new NodeEdit.Remove(keys));
   }
 
-  /// Notes that evidence changed the package's record in this pass: no stage of it starts before a
-  /// later pass has seen that stored.
+  /// Notes that evidence changed the package's record in this reconcile: no stage of it starts
+  /// before a later reconcile has seen that stored.
   void judged(PackageRef ref) {
     judged.add(ref);
   }
@@ -102,7 +102,7 @@ final class NodeWork {
     return !job.deleting() && !voided.contains(job.name());
   }
 
-  /// Whether the own cordon is given back in this pass.
+  /// Whether the own cordon is given back in this reconcile.
   boolean releasesCordon() {
     for (NodeEdit edit : otherEdits) {
       if (edit instanceof NodeEdit.ReleaseCordon) {
@@ -112,7 +112,7 @@ final class NodeWork {
     return false;
   }
 
-  /// Whether the NodeWright holds a cordon after this pass.
+  /// Whether the NodeWright holds a cordon after this reconcile.
   boolean holdsCordon() {
     return node.record().cordons() ? !releasesCordon() : otherEdits.contains(new NodeEdit.Cordon());
   }
@@ -131,7 +131,7 @@ final class NodeWork {
     afterPatch.add(action);
   }
 
-  /// The node-metadata ConfigMap is written, once, before what comes after (03 §10.2).
+  /// The node-metadata ConfigMap is written, once, before what comes after.
   void metadata() {
     if (!metadataWritten) {
       metadataWritten = true;
@@ -146,7 +146,7 @@ final class NodeWork {
     last.add(action);
   }
 
-  /// Tells of something that stands, when it begins and when its text changes; before all else,
+  /// Reports something that stands, when it begins and when its text changes; before all else,
   /// since what it tells of was seen.
   ///
   /// @param topic what it is about, among the topics of this node
@@ -159,7 +159,7 @@ final class NodeWork {
     }
   }
 
-  /// What was told of, by node and topic.
+  /// What was reported, by node and topic.
   SortedMap<String, String> told() {
     return Collections.unmodifiableSortedMap(told);
   }

@@ -37,7 +37,7 @@ public final class OwnedConfigMaps {
         configNotKnown(spec).ifPresent(actions::add);
         actions.add(new Action.CreateConfigMap(context.view(), spec));
       } else if (there.ownerUid().isEmpty() && !there.deleting()) {
-        // The create meets it, and makes us its owner (03 §11.1).
+        // The create meets it, and makes us its owner.
         actions.add(new Action.CreateConfigMap(context.view(), spec));
       }
     }
@@ -71,8 +71,8 @@ public final class OwnedConfigMaps {
 
   /// A package that ran on nodes in an earlier life: what it ran with there went with its
   /// ConfigMap, so that nothing tells whether it is what the spec wants now. It counts as done all
-  /// the same (02 §4.7, L38), but not without a word; told before the ConfigMap is there, so that a
-  /// stop between the two tells it twice.
+  /// the same, but not without a word; told before the ConfigMap is there, so that a stop between
+  /// the two tells it twice.
   private Optional<Action> configNotKnown(PackageSpec spec) {
     List<String> nodes =
         scope.nodes().values().stream()

@@ -117,7 +117,7 @@ final class PackageWaits {
             () -> report(spec, Reason.COMPLETE, "done"));
   }
 
-  /// What of a quiet node is missing.
+  /// What of a drained node is missing.
   void notDrained(PackageSpec spec) {
     work.report(DrainWait.of(node, spec.name()));
   }
@@ -140,8 +140,8 @@ final class PackageWaits {
     }
   }
 
-  /// A package that another one's interrupt covers. When that one failed for good, it waits for the
-  /// retry (LM12); so does its uninstall in a deletion.
+  /// A package that another one's interrupt covers. When that one failed permanently, it waits for
+  /// the retry; so does its uninstall in a deletion.
   private void sharesInterrupt(PackageSpec spec, JobFacts job) {
     String host = job.key().ref().shown();
     boolean failed = (job.phase() instanceof JobPhase.Failed && job.processed()) || neverBack(job);

@@ -9,9 +9,9 @@ final class PauseWork {
 
   private PauseWork() {}
 
-  /// Pause suspends, resume lifts the suspension as soon as the Job may go on; a Job suspended by
-  /// hand is resumed too (03 §16, J58). Jobs that no longer match go first: they are deleted in
-  /// this pass and resumed in none.
+  /// Pause suspends, resume lifts the suspension as soon as the Job may continue; a Job suspended
+  /// by hand is resumed too. Jobs that no longer match go first: they are deleted in this reconcile
+  /// and resumed in none.
   static void run(NodeContext node, NodeWork work) {
     boolean paused = node.context().view().paused();
     boolean disabled = node.context().view().disabled();

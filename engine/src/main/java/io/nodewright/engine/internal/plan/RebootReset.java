@@ -17,7 +17,7 @@ final class RebootReset {
   static void run(NodeContext node, NodeWork work) {
     TaintWork.rebooted(node, work);
     if (node.reboot().waitsForTaint()) {
-      return; // it keeps its record and its Jobs until the taint is there (05 §14)
+      return; // it keeps its record and its Jobs until the taint is there
     }
     node.reboot()
         .jobs()
@@ -35,7 +35,7 @@ final class RebootReset {
   }
 
   /// The resource id of an own reboot interrupt that the record has unfinished: it has just been
-  /// done, whatever the host remembers of it (05 §14).
+  /// done, whatever the host remembers of it.
   private static Optional<String> ownReboot(NodeContext node) {
     return node.ownJobs().stream()
         .filter(job -> job.run().reboots())

@@ -73,7 +73,7 @@ public final class RequeueAfter {
     }
   }
 
-  /// When a drain may go on, or is over, by time alone.
+  /// When a drain may continue, or is over, by time alone.
   private static void drain(NodeContext node, Earliest next) {
     if (!node.drain().needed() || !(node.drain().step() instanceof QuietStep.Drains(var drain))) {
       return;

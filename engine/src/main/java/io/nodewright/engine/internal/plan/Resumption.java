@@ -15,12 +15,12 @@ final class Resumption {
     this.node = node;
   }
 
-  /// Whether it may go on now.
+  /// Whether it may continue now.
   boolean may(JobFacts job) {
     return inTheWay(job).isEmpty() && !waitsForDrain(job);
   }
 
-  /// A Job at work beside which it may not run: an interrupt is alone on its node.
+  /// A Job in progress beside which it may not run: an interrupt is alone on its node.
   Optional<JobFacts> inTheWay(JobFacts job) {
     boolean interrupts = job.key().stage().isInterrupt();
     return node.jobs().stream()

@@ -49,13 +49,12 @@ final class StageHolds {
     this.interrupts = interrupts;
   }
 
-  /// Notes that a stage starts in this pass: with `serial` the turn is taken.
+  /// Notes that a stage starts in this reconcile: with `serial` the turn is taken.
   void started() {
     turnTaken = true;
   }
 
-  /// Whether something keeps the stage from starting now; if so, it is said. In the order of 03
-  /// §11.1.
+  /// Whether something keeps the stage from starting now; if so, it is said.
   boolean held(PackageSpec spec, PackageRecord record) {
     if (heldAsAWhole(spec)) {
       return true;
@@ -78,14 +77,14 @@ final class StageHolds {
   }
 
   /// From the opening of its config gate to the new data no stage of the package starts: it would
-  /// run with the old data, or end between the reset of the nodes and the new data (02 §6).
+  /// run with the old data, or end between the reset of the nodes and the new data.
   private boolean heldByConfig(PackageSpec spec) {
     return gates.opening(spec)
         && takesTurn(
             verdicts.report(spec, Reason.CONFIG_CHANGE_OPENING, "applying a configMap change"));
   }
 
-  /// A package that has begun and waits for its own objects keeps its turn (02 §5.2).
+  /// A package that has begun and waits for its own objects keeps its turn.
   private boolean takesTurn(boolean waitsForObjects) {
     turnTaken |= waitsForObjects;
     return waitsForObjects;
@@ -129,7 +128,7 @@ final class StageHolds {
             "waiting for " + PackageWaits.shown(waiting) + " on this node");
   }
 
-  /// A record that would outgrow its node is not begun (02 §2.1).
+  /// A record that would outgrow its node is not begun.
   private boolean heldBySize(PackageSpec spec, PackageRecord record) {
     boolean fresh = !work.entries().containsKey(record.ref());
     int excess = fresh ? RecordSize.excess(node, work.entries(), record) : 0;
@@ -143,8 +142,7 @@ final class StageHolds {
                 + " --package, or use fewer packages");
   }
 
-  /// While an interrupt runs on the node, of whatever NodeWright, or is about to, no stage begins
-  /// (LM9, LX5).
+  /// While an interrupt runs on the node, of whatever NodeWright, or is about to, no stage begins.
   private boolean heldByInterrupt(PackageSpec spec) {
     for (JobFacts job : node.activeJobs()) {
       if (job.key().stage().isInterrupt()) {
@@ -162,12 +160,12 @@ final class StageHolds {
             "waiting for an interrupt that is ready on this node");
   }
 
-  /// Whether nothing but the want of a quiet node keeps the stage from starting.
+  /// Whether nothing but the want of a drained node keeps the stage from starting.
   boolean onlyByDrain(PackageSpec spec, PackageRecord record) {
     return drainHeld.contains(spec.ref()) && !work.wasJudged(record.ref());
   }
 
-  /// A stage that needs a quiet node waits for one (LD9, LD11).
+  /// A stage that needs a drained node waits for one.
   private boolean heldByDrain(PackageSpec spec, PackageRecord record) {
     if (!OwedInterrupt.needsQuietNode(spec, record, node.context().changedKeys(spec))
         || node.drain().ready()) {
@@ -205,7 +203,7 @@ final class StageHolds {
   }
 
   /// A finished Job of an earlier run under the name that the stage needs: it goes before the
-  /// record moves (03 §11.5).
+  /// record moves.
   Optional<JobFacts> earlierRun(PackageSpec spec, PackageRecord record) {
     if (record.equals(node.entries().get(spec.ref()))) {
       return Optional.empty();

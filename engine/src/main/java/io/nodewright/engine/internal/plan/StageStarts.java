@@ -21,7 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Starts the stages that may run on a node, and records a wait reason for every other package.
+/// Starts the stages that may run on a node, and records a wait reason forevery other package.
 final class StageStarts {
 
   private final NodeContext node;
@@ -74,8 +74,7 @@ final class StageStarts {
     return starts.started;
   }
 
-  /// Name order; with `serial` uninstalls first, then packages that have begun, then the rest (02
-  /// §5.2).
+  /// Name order; with `serial` uninstalls first, then packages that have begun, then the rest.
   private List<PackageSpec> inTurn() {
     List<PackageSpec> packages = new ArrayList<>(node.context().packages().values());
     if (node.context().view().spec().serial()) {
@@ -129,8 +128,7 @@ final class StageStarts {
       verdicts.running(spec, record, running.get());
       return;
     }
-    // Without a Job the stage starts again with a full budget, whatever its state word (02 §1.2,
-    // §4.14).
+    // Without a Job the stage starts again with a full budget, whatever its state word.
     begin(
         spec,
         record.state() == StageState.IN_PROGRESS ? record : record.with(StageState.IN_PROGRESS, 0),
@@ -138,7 +136,7 @@ final class StageStarts {
   }
 
   /// A package at its interrupt that no group takes up: a Job stands for it, or nothing is owed any
-  /// more since its interrupt left the spec (04 §16.1).
+  /// more since its interrupt left the spec.
   private void atInterrupt(PackageSpec spec, PackageRecord record) {
     boolean covered =
         node.ownJobs().stream()
@@ -162,7 +160,7 @@ final class StageStarts {
     }
   }
 
-  /// Its uninstall is over: the record goes (02 §4.8 #9).
+  /// Its uninstall is over: the record goes.
   private boolean remove(PackageSpec spec, PackageRecord record) {
     if (holds.heldAsAWhole(spec) || work.wasJudged(record.ref())) {
       return false;
@@ -177,12 +175,12 @@ final class StageStarts {
       enterUninstall(spec, record, failed);
       return;
     }
-    Optional<JobFacts> earlier = failed.or(() -> holds.earlierRun(spec, record)); // 4.8 #3; J51
+    Optional<JobFacts> earlier = failed.or(() -> holds.earlierRun(spec, record));
     // An earlier run's Job goes before the record moves: it would tell of this run if somebody took
     // its marker away. One that failed keeps its stage from starting again until the record moves.
     boolean moves = failed.isPresent() || earlier.isEmpty();
     if (moves && !record.equals(node.entries().get(spec.ref()))) {
-      work.put(record); // stored before the Job is created (LW3)
+      work.put(record); // stored before the Job is created
     }
     if (earlier.isPresent()) {
       work.then(new Action.DeleteJob(earlier.get(), "its stage must run again"));
@@ -209,8 +207,7 @@ final class StageStarts {
         spec, verdicts.starting(started.getLast().key(), "stage " + record.stage().word()));
   }
 
-  /// The record enters the uninstall lane before any drain (02 §4.8 #1): only the Job waits for a
-  /// quiet node.
+  /// The record enters the uninstall lane before any drain: only the Job waits for a drained node.
   private void enterUninstall(PackageSpec spec, PackageRecord record, Optional<JobFacts> failed) {
     boolean enters =
         record.stage() == Stage.UNINSTALL && !record.equals(node.entries().get(spec.ref()));
@@ -221,7 +218,7 @@ final class StageStarts {
     }
   }
 
-  /// A cancelled uninstall: its Job goes before the record moves (02 §4.9).
+  /// A cancelled uninstall: its Job goes before the record moves.
   private void cancel(PackageSpec spec, PackageRecord record) {
     if (holds.heldAsAWhole(spec)) {
       return;

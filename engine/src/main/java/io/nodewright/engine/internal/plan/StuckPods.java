@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /// events.
 final class StuckPods {
 
-  /// How long a Job may be without a Pod before that is told.
+  /// How long a Job may be without a Pod before that is reported.
   static final Duration POD_MISSED = Duration.ofMinutes(2);
 
   private static final String POD_REJECTED = "PodRejected";
@@ -103,7 +103,8 @@ final class StuckPods {
   private void noted(String once) {
     SortedSet<String> told = new TreeSet<>(job.told());
     told.add(once);
-    work.then(new Action.NoteOnJob(job, told)); // effects first, so that it is told at least once
+    work.then(
+        new Action.NoteOnJob(job, told)); // effects first, so that it is reported at least once
   }
 
   private String note(String what) {

@@ -20,7 +20,7 @@ public final class TaintWork {
 
   private TaintWork() {}
 
-  /// New nodes of the subject that get the taint before anything else.
+  /// New nodes of the NodeWright that get the taint before anything else.
   public static List<NodeActions> newNodes(ReconcileContext context, Verdicts.Builder verdicts) {
     List<NodeActions> all = new ArrayList<>();
     if (!context.view().spec().autoTaintNewNodes()) {
@@ -48,7 +48,7 @@ public final class TaintWork {
     return all;
   }
 
-  /// Taints a node that was rebooted, where the subject is the first that has to.
+  /// Taints a node that was rebooted, where the NodeWright is the first that has to.
   static void rebooted(NodeContext node, NodeWork work) {
     if (node.taintStep() instanceof TaintStep.Apply(List<String> forWhom)
         && forWhom.getFirst().equals(node.context().name())) {
@@ -60,12 +60,12 @@ public final class TaintWork {
     ReconcileContext context = node.context();
     work.then(
         new Action.TaintNode(node.node(), context.view(), context.runtimeGate().configured()));
-    work.then(node.event(false, "AutoTaint", "Tainted", "runtime-required taint applied")); // RE6
+    work.then(node.event(false, "AutoTaint", "Tainted", "runtime-required taint applied"));
   }
 
   /// Takes the taint off where everybody is through, and cordons in the same write where that is
   /// asked for; else removes the mark of a cordon that somebody has lifted. An own cordon that is
-  /// released in this pass goes first: the release may make the node schedulable.
+  /// released in this reconcile goes first: the release may make the node schedulable.
   static void run(NodeContext node, NodeWork work) {
     TaintStep step = node.taintStep();
     if (step instanceof TaintStep.Remove remove && !work.releasesCordon()) {

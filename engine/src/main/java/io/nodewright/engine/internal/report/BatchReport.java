@@ -113,7 +113,7 @@ record BatchReport(ReconcileContext context, Batches batches) {
         .formatted(compartment, failedBatches, failedNodes, population);
   }
 
-  /// Events of the batches (05 §15).
+  /// Events of the batches.
   List<Action> events() {
     List<Action> events = new ArrayList<>();
     for (BatchNews news : batches.step().news()) {

@@ -48,8 +48,8 @@ final class ConditionReport {
   ///
   /// @param status the roll-up
   /// @param statuses status of each node
-  /// @param complete nodes on which LD7 holds
-  /// @param applied the message of the latest stage start; empty when none began in this pass
+  /// @param complete nodes on which every package is complete
+  /// @param applied the message of the latest stage start; empty when none began in this reconcile
   /// @param rolloutStopped the message of `RolloutStopped`; empty when no compartment is stopped
   /// @param deletionBlocked reason and message while the deletion is held
   Conditions all(
@@ -159,7 +159,7 @@ final class ConditionReport {
     }
   }
 
-  /// Nodes with pods that block a drain, as recorded (04 §7.2).
+  /// Nodes with pods that block a drain, as recorded.
   private void drainBlocked(Conditions conditions) {
     SortedMap<String, List<DrainBlocker>> blockers = new TreeMap<>();
     for (PlannedNode each : notable) {

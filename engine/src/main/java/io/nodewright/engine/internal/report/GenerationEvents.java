@@ -25,7 +25,7 @@ final class GenerationEvents {
     this.gates = gates;
   }
 
-  /// The events; none when the generation was told of before.
+  /// The events; none when the generation was reported before.
   List<Action> events() {
     List<Action> events = new ArrayList<>();
     if (!context.firstOfGeneration()) {
@@ -48,7 +48,7 @@ final class GenerationEvents {
             .filter(node -> SupersededUninstall.of(spec, node.entries()).isPresent())
             .map(NodeContext::name)
             .toList();
-    if (!superseded.isEmpty()) { // 02 §4.11
+    if (!superseded.isEmpty()) {
       events.add(
           event(
               true,
@@ -59,7 +59,7 @@ final class GenerationEvents {
                   .formatted(Texts.some(superseded))));
     } else if (scope.representatives().values().stream()
         .noneMatch(node -> recorded(node, spec.ref()))) {
-      events.add( // 02 §4.10
+      events.add(
           event(
               false,
               "Apply",

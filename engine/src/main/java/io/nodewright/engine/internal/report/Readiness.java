@@ -12,7 +12,7 @@ import io.nodewright.engine.status.Texts;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides what tools that wait for a NodeWright are told: done, in progress or stalled.
+/// Decides what tools that wait for a NodeWright are reported: done, in progress or stalled.
 final class Readiness {
   private final ReconcileContext context;
   private final Scope scope;

@@ -34,7 +34,7 @@ public final class StatusActions {
   }
 
   /// The message of `ApplyPackage`, and one event for all nodes that make the same step in this
-  /// pass.
+  /// reconcile.
   Optional<String> applied(List<PlannedNode> planned) {
     SortedMap<String, List<String>> steps = new TreeMap<>();
     Optional<String> latest = Optional.empty();
@@ -66,7 +66,7 @@ public final class StatusActions {
   public void publish(PublishedStatus status, BatchReport rollout, ConfigGates gates) {
     String version = context.settings().operatorVersion();
     if (!context.view().operatorVersion().equals(version)) {
-      // Both writes name the object's version: the status follows in the next pass.
+      // Both writes name the object's version: the status follows in the next reconcile.
       own.addFirst(new Action.StampVersion(context.view(), version));
       return;
     }
@@ -91,7 +91,7 @@ public final class StatusActions {
     }
   }
 
-  /// IE2 and IE10: what holds drains, when it begins to.
+  /// What holds drains, when it begins to.
   private Action drainWarnings(Condition condition) {
     String action = condition.type().equals("DrainBlocked") ? "DrainBlocked" : condition.reason();
     return context.event(true, "Drain", action, condition.message());

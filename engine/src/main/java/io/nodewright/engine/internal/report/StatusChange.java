@@ -22,7 +22,7 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
 
   /// Whether something waits for the write: memory that decisions need, or what people are alarmed
   /// by. Copies of node records and counts may follow later; so may members that are through, since
-  /// each pass finds them so again, and who takes their place is in the same write.
+  /// each reconcile finds them so again, and who takes their place is in the same write.
   boolean urgent() {
     return !before.present()
         || before.status() != after.status()
@@ -57,13 +57,14 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
         : Optional.empty();
   }
 
-  /// Conditions that begin to say that pods hold drains, or say so for another reason (IE2, IE10).
+  /// Conditions that begin to say that pods hold drains, or say so for another reason.
   List<Condition> drainWarnings() {
     return after.conditions().stream()
         .filter(
             condition ->
                 condition.type().equals("DrainBlocked")
-                    || (condition.type().equals("Blocked") && condition.reason().equals(ConditionReport.PROTECTED_PODS)))
+                    || (condition.type().equals("Blocked")
+                        && condition.reason().equals(ConditionReport.PROTECTED_PODS)))
         .filter(condition -> !claims(before).contains(claim(condition)))
         .toList();
   }
