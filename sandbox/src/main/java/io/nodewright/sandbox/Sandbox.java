@@ -1,5 +1,6 @@
 package io.nodewright.sandbox;
 
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -49,7 +50,7 @@ public final class Sandbox implements AutoCloseable {
   private Sandbox(SandboxOptions options, ControlPlane plane) throws IOException {
     this.options = options;
     this.plane = plane;
-    this.client = new KubernetesClientBuilder().withConfig(configOf(plane)).build();
+    this.client = new KubernetesClientBuilder().withHttpClientFactory(new JdkHttpClientFactory()).withConfig(configOf(plane)).build();
     this.kubelet = new Kubelet(client, options.backOff());
     this.logs = new ContainerLogServer(client, folder().resolve("pods"), plane.serverTls());
     KubeletInfo info = new KubeletInfo(client.getKubernetesVersion().getGitVersion(), logs.port());
