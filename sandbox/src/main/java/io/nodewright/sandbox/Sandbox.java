@@ -1,11 +1,11 @@
 package io.nodewright.sandbox;
 
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.nodewright.sandbox.controlplane.ControlPlane;
 import io.nodewright.sandbox.controlplane.ControlPlaneSettings;
 import io.nodewright.sandbox.controlplane.Reach;
@@ -50,7 +50,11 @@ public final class Sandbox implements AutoCloseable {
   private Sandbox(SandboxOptions options, ControlPlane plane) throws IOException {
     this.options = options;
     this.plane = plane;
-    this.client = new KubernetesClientBuilder().withHttpClientFactory(new JdkHttpClientFactory()).withConfig(configOf(plane)).build();
+    this.client =
+        new KubernetesClientBuilder()
+            .withHttpClientFactory(new JdkHttpClientFactory())
+            .withConfig(configOf(plane))
+            .build();
     this.kubelet = new Kubelet(client, options.backOff());
     this.logs = new ContainerLogServer(client, folder().resolve("pods"), plane.serverTls());
     KubeletInfo info = new KubeletInfo(client.getKubernetesVersion().getGitVersion(), logs.port());

@@ -34,7 +34,8 @@ record AdmissionRequest(
     return new AdmissionRequest(
         uid,
         request.path("operation").asString(""),
-        request.path("name").asString(""),
+        // A collection delete names each object only in oldObject.
+        request.at("/oldObject/metadata/name").asString(request.path("name").asString("")),
         request.path("object"),
         request.path("oldObject"));
   }

@@ -121,6 +121,17 @@ class RulesOnServerTest {
                     + " [user]"),
         refusal.getMessage());
 
+    KubernetesClientException inBulk =
+        Assertions.assertThrows(
+            KubernetesClientException.class,
+            () ->
+                cluster
+                    .client()
+                    .resources(DeploymentPolicy.class)
+                    .withField("metadata.name", "named")
+                    .delete());
+    assertEquals(403, inBulk.getCode());
+
     cluster.sandbox().apply(nodeWright("user", "deploymentPolicy: ''"));
     cluster.client().resources(DeploymentPolicy.class).withName("named").delete();
     AdmissionCluster.until(
