@@ -113,6 +113,8 @@ class StoryOnServerTest {
     assertEquals(4, cluster.run("history").out().lines().count());
     assertTrue(
         cluster.run("history", "gpu2", "-o", "json").out().contains("\"object\": \"node/gpu2\""));
+    assertEquals(1, cluster.run("events", "gpu3").code());
+    cluster.node("gpu3", Map.of());
     assertEquals("No resources found.\n", cluster.run("events", "gpu3").err());
     cluster.client().events().v1().events().inNamespace("default").delete();
   }
