@@ -13,10 +13,9 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
-import java.util.HashMap;
+import io.nodewright.simulation.server.Kind;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -27,7 +26,7 @@ final class MutantApi implements KubeApi {
   private final KubeApi api;
   private final Safeguards safeguards;
   private final Set<Ref<?>> failedWrites = new HashSet<>();
-  private final Map<String, HasMetadata> firstResponses = new HashMap<>();
+
   private int jobs;
 
   MutantApi(KubeApi api, Safeguards safeguards) {
@@ -69,7 +68,8 @@ final class MutantApi implements KubeApi {
       T patched = api.patch(ref, type, type == PatchType.JSON ? withoutTests(ref, body) : body);
       if (node && off(Safeguard.READ_YOUR_WRITES)) {
         // The cache ignores a response that is no newer than what it has.
-        return ref.type().cast(firstResponses.computeIfAbsent(ref.name(), _ -> patched));
+        patched = Kind.<T>of(ref.type()).copy(patched);
+        patched.getMetadata().setResourceVersion("1");
       }
       return patched;
     } catch (KubernetesClientException e) {

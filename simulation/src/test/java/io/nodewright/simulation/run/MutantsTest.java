@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Each safeguard is needed: a scenario passes with it, and violates an invariant without it.
 class MutantsTest {
   /// Many scenarios are races, so timings are tried until one hits.
-  private static final int TIMINGS = 10;
+  private static final int TIMINGS = 40;
 
   /// Safeguard, invariant, scenario, and any second safeguard that would cover for the first.
   private static final String MUTANTS =
@@ -34,7 +34,7 @@ class MutantsTest {
       BUSY_NODES,                LW2,          SLOW_API_SERVER,
       READ_YOUR_WRITES,          LW2,          LATE_NODE_WATCH,
       REREAD_AFTER_FAILURE,      LW2,          WRITES_STORED_BUT_UNANSWERED,
-      JOB_NAMES,                 LX4,          WRITES_STORED_BUT_UNANSWERED,
+      JOB_NAMES,                 LX4,          TWO_LEADERS_OVERLAP,
       LIST_ENDS_AT_FAILURE,      LW3,          NODE_PATCHES_CONFLICT,
       NODE_PRECONDITION,         LX1,          NODE_RESET_IS_SEEN_LATE,
       STATUS_VERSION,            LW2,          STATUS_RESET_DURING_A_WRITE,

@@ -20,6 +20,7 @@ enum NamedScenario {
   STATUS_RESET_DURING_A_WRITE,
   NODE_REPLACED_DURING_A_WRITE,
   OLD_LEADER_KEEPS_RUNNING,
+  TWO_LEADERS_OVERLAP,
   FROZEN_LEADER_DELETES_A_JOB_LATE,
   NEW_LEADER_HAS_A_STALE_JOB_CACHE,
   NEW_LEADER_HAS_A_STALE_NODE_CACHE,
@@ -49,7 +50,8 @@ enum NamedScenario {
     return switch (this) {
       case ONE_NODE_AT_A_TIME -> nodes(3).budget(1);
       case SLOW_API_SERVER -> nodes(4).budget(3).from(0, new Fault.SlowApi(ofSeconds(3)));
-      case LATE_NODE_WATCH -> nodes(2).from(0, new Fault.LateWatches("Node", ofSeconds(6)));
+      case LATE_NODE_WATCH ->
+          nodes(2).interrupt("service").from(0, new Fault.LateWatches("Node", ofSeconds(6)));
       case WRITES_STORED_BUT_UNANSWERED ->
           nodes(3)
               .from(1, new Fault.LostAnswers(0.7))
@@ -58,7 +60,7 @@ enum NamedScenario {
       case NODE_RESET_IS_SEEN_LATE ->
           nodes(1)
               .from(1, new Fault.LateWatches("Node", ofSeconds(30)))
-              .at(2, new UserAction.Reset("alpha", "n0"));
+              .at(2, new UserAction.SpoilRecord("n0", "alpha", "{}"));
       case STATUS_RESET_DURING_A_WRITE ->
           nodes(2)
               .from(1, new Fault.SlowApi(ofSeconds(3)))
@@ -67,6 +69,11 @@ enum NamedScenario {
           nodes(1)
               .from(1, new Fault.SlowApi(ofSeconds(3)))
               .every(4, new UserAction.RecreateNode("n0", Duration.ofMillis(300)));
+      case TWO_LEADERS_OVERLAP ->
+          nodes(3)
+              .budget(1)
+              .at(1, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
+              .from(1, new Fault.LateWatches("Job", ofSeconds(1)));
       case OLD_LEADER_KEEPS_RUNNING ->
           nodes(3)
               .budget(1)
@@ -84,20 +91,23 @@ enum NamedScenario {
               .at(30, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))
               .at(31, new UserAction.Reset("alpha", "n0"));
       case NEW_LEADER_HAS_A_STALE_NODE_CACHE ->
-          nodes(3)
-              .budget(1)
-              .at(1, new UserAction.TakeOver(ofSeconds(20), ofSeconds(0), ofSeconds(0)))
-              .from(2, new Fault.LateWatches("Node", ofSeconds(30)));
+          nodes(4)
+              .at(0, new UserAction.KillOperator(ofSeconds(40)))
+              .at(41, new UserAction.TakeOver(ofSeconds(7), ofSeconds(0), ofSeconds(0)))
+              .from(42, new Fault.LateWatches("Node", ofSeconds(30)))
+              .from(48, new Fault.SlowApi(ofSeconds(3)));
       case JOB_DELETED_WHILE_ITS_POD_IS_STUCK ->
           nodes(1)
               .from(0, new Fault.SlowSteps("", ofSeconds(30)))
               .from(0, new Fault.PodsStuck(""))
+              .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
               .at(3, new UserAction.DeleteJob("n0", "alpha"));
       case JOB_DELETED_BEFORE_ITS_POD_IS_SEEN ->
           nodes(1)
               .from(0, new Fault.PodsStuck(""))
               .from(0, new Fault.LateWatches("Pod", ofSeconds(30)))
-              .at(2, new UserAction.DeleteJob("n0", "alpha"));
+              .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
+              .at(3, new UserAction.DeleteJob("n0", "alpha"));
       case JOB_REPLACED_BEFORE_ITS_POD_IS_SEEN ->
           nodes(1)
               .from(0, new Fault.PodsStuck(""))
@@ -108,6 +118,7 @@ enum NamedScenario {
               .from(0, new Fault.SlowSteps("", ofSeconds(30)))
               .from(0, new Fault.PodsStuck(""))
               .from(2, new Fault.BrokenWatches("Pod", 1, ofSeconds(1), true))
+              .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
               .at(3, new UserAction.DeleteJob("n0", "alpha"));
       case EMPTY_LISTS_DURING_A_ROLLOUT ->
           nodes(3).budget(1).every(5, new UserAction.BreakWatches(ofSeconds(1), true));
@@ -142,7 +153,11 @@ enum NamedScenario {
           nodes(3).budget(1).interrupt("reboot").at(12, new UserAction.Taint("n0", true));
       case TWO_NODEWRIGHTS_IN_ORDER -> nodes(3).budget(1).thenBeta("all");
       case NODE_JOINS_TWO_REQUIRED_NODEWRIGHTS ->
-          nodes(1).thenBeta("node").runtimeRequired().at(30, new UserAction.AddNode("n1"));
+          nodes(1)
+              .thenBeta("node")
+              .runtimeRequired()
+              .at(29, new UserAction.KillOperator(ofSeconds(5)))
+              .at(30, new UserAction.AddNode("n1"));
       case CANARY_FAILS -> nodes(3).canaryPolicy().from(0, new Fault.NodesFail("alpha", "", 1));
     };
   }
