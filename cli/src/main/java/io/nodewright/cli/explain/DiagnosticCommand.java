@@ -1,5 +1,6 @@
 package io.nodewright.cli.explain;
 
+import io.nodewright.api.Keys;
 import io.nodewright.engine.status.Verdict;
 
 /// The command that shows the details of a wait.
@@ -35,11 +36,11 @@ public final class DiagnosticCommand {
           WAITS_FOR_PODS_TO_BE_SEEN,
           WAITS_FOR_PROTECTED_PODS,
           DRAINING,
-          POD_PENDING,
           POD_STUCK_TERMINATING,
           LEFTOVER_POD,
           DRAIN_TIMED_OUT ->
           "kubectl get pods -A --field-selector spec.nodeName=" + node;
+      case POD_PENDING -> "kubectl describe jobs,pods -A -l " + Keys.NAME + "=" + nodeWright;
       case DRAIN_BLOCKED -> "kubectl get poddisruptionbudgets -A";
       case RECORD_TOO_LARGE, STATE_UNREADABLE, REBOOTED ->
           node.isEmpty() ? resource : "kubectl get node " + node + " -o yaml";

@@ -34,9 +34,12 @@ class PermissionCheckTest {
     List<String> lines =
         PermissionCheck.missing(needed(), right -> !right.resource().equals("events"));
 
-    assertEquals(2, lines.size(), lines::toString);
+    assertEquals(3, lines.size(), lines::toString);
     assertEquals(
-        List.of("create on events (API group \"\")", "create on events (API group events.k8s.io)"),
+        List.of(
+            "create on events (API group \"\")",
+            "create on events (API group events.k8s.io)",
+            "list on events (API group \"\")"),
         lines.stream().map(line -> line.substring(0, line.indexOf(')') + 1)).toList());
   }
 

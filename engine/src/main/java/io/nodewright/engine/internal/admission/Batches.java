@@ -33,6 +33,7 @@ public final class Batches {
       new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "waiting for its batch", "");
   private static final Held ADMITTED =
       new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "admitted to the current batch", "");
+  private static final Slot IDLE = new Slot(false, false, 0, Holds.NONE.and(QUEUED));
 
   private final ReconcileContext context;
 
@@ -96,6 +97,7 @@ public final class Batches {
   /// status.
   ///
   /// @param position the node's position in the scope
+  @SuppressWarnings("ReferenceEquality") // most nodes share one slot, which is quick to compare
   public Slot slot(int position, NodeContext node) {
     Holds holds = checked.get(position);
     if (picked.get(position) && node.member() && step.running().contains(node.name())) {
@@ -108,7 +110,9 @@ public final class Batches {
         compartmentHolds.isEmpty() || context.heldByPolicy()
             ? QUEUED
             : compartmentHolds.getOrDefault(step.compartmentOf().value(position), QUEUED);
-    return new Slot(false, false, 0, holds.and(held));
+    return holds == Holds.NONE && held == QUEUED
+        ? IDLE
+        : new Slot(false, false, 0, holds.and(held));
   }
 
   public Compartments compartments() {

@@ -17,13 +17,15 @@ import java.util.function.Predicate;
 ///
 /// @param until the earliest expiry of any check, open or held
 public record Holds(List<Held> all, Instant until) {
-  private static final Holds NONE = new Holds(List.of(), Instant.MAX);
+  static final Holds NONE = new Holds(List.of(), Instant.MAX);
 
   /// Runs the checks.
+  @SuppressWarnings("ReferenceEquality") // a shortcut for the usual result
   public static Holds of(NodeContext node, List<AdmissionCheck> checks) {
     Holds holds = NONE;
     for (AdmissionCheck check : checks) {
-      holds = holds.and(check.check(node));
+      Admission result = check.check(node);
+      holds = result == Admission.OPEN ? holds : holds.and(result);
     }
     return holds;
   }
@@ -73,7 +75,7 @@ public record Holds(List<Held> all, Instant until) {
 
   /// Applies the holds' effects to the node as the batch algorithm sees it.
   public RolloutNode restrict(RolloutNode node) {
-    if (!any(held -> held.effect() != Effect.DELAY)) {
+    if (open() || !any(held -> held.effect() != Effect.DELAY)) {
       return node;
     }
     boolean blocked = has(Effect.BLOCK) && node.outcome() == RolloutNode.Outcome.NONE;

@@ -8,6 +8,7 @@ import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.rollout.RolloutNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Nodes with identical facts. One of them is examined and planned for all.
@@ -37,7 +38,7 @@ final class NodeClass {
   /// The plan forevery member with this slot; empty if each needs its own.
   Optional<NodePlan> plan(Slot slot, ConfigGates gates) {
     for (Variant variant : variants) {
-      if (variant.slot().equals(slot)) {
+      if (Objects.equals(variant.slot(), slot)) {
         return variant.plan();
       }
     }
