@@ -10,9 +10,6 @@
   <name>NodeWright simulation</name>
   <description>A virtual cluster in virtual time: faults from a seed, invariants checked after every step.</description>
 
-  <properties>
-    <test.jit.level>4</test.jit.level>
-  </properties>
   <dependencies>
     <dependency>
       <groupId>io.nodewright</groupId>

@@ -102,7 +102,6 @@ public final class ActionRunner {
       while (!running.isEmpty()) {
         long left = TimeUnit.NANOSECONDS.toMillis(end - scheduler.nanoTime());
         if (left <= 0) {
-
           return;
         }
         wait(left);

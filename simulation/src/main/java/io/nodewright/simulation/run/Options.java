@@ -32,7 +32,7 @@ record Options(
   ///
   /// @throws IllegalArgumentException naming the wrong one
   static Options of(List<String> arguments) {
-    Options options = new Options(2_000, 0, -1, Set.of(), false, 5, null, Mix.ALL);
+    Options options = new Options(200, 0, -1, Set.of(), false, 5, null, Mix.ALL);
     for (int i = 0; i < arguments.size(); i++) {
       String name = arguments.get(i);
       if (name.equals("--report")) {

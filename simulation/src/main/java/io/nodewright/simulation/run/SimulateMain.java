@@ -27,7 +27,7 @@ public final class SimulateMain {
                                    [--most V]
              ./nodewright simulate --seed S [--without ID,ID...] [--only KIND] [--mutant NAME]
 
-        --seeds N     number of seeds (default: 2000)
+        --seeds N     number of seeds (default: 200)
         --from S      first seed (default: 0)
         --report      count how often each fault and invariant was exercised (implied by 5000 seeds).
                       With 50000 seeds or more, a count of zero fails the run

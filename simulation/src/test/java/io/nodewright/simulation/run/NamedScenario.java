@@ -11,154 +11,120 @@ import java.time.Duration;
 /// The situations that the safeguards exist for. Unlike seeds, they keep their meaning when the
 /// generator or the controller's timing changes.
 enum NamedScenario {
-  ONE_NODE_AT_A_TIME,
-  SLOW_API_SERVER,
-  LATE_NODE_WATCH,
-  WRITES_STORED_BUT_UNANSWERED,
-  NODE_PATCHES_CONFLICT,
-  NODE_RESET_IS_SEEN_LATE,
-  STATUS_RESET_DURING_A_WRITE,
-  NODE_REPLACED_DURING_A_WRITE,
-  OLD_LEADER_KEEPS_RUNNING,
-  TWO_LEADERS_OVERLAP,
-  FROZEN_LEADER_DELETES_A_JOB_LATE,
-  NEW_LEADER_HAS_A_STALE_JOB_CACHE,
-  NEW_LEADER_HAS_A_STALE_NODE_CACHE,
-  JOB_DELETED_WHILE_ITS_POD_IS_STUCK,
-  JOB_DELETED_BEFORE_ITS_POD_IS_SEEN,
-  JOB_REPLACED_BEFORE_ITS_POD_IS_SEEN,
-  EMPTY_LIST_HIDES_A_STUCK_POD,
-  EMPTY_LISTS_DURING_A_ROLLOUT,
-  DELETED_NODEWRIGHT_IS_REDELIVERED,
-  NODEWRIGHT_DELETED,
-  CONFIG_EDITED,
-  CONFIG_EDITED_DURING_A_ROLLOUT,
-  CONFIG_EDIT_REQUIRES_A_REBOOT,
-  DRAIN_WITH_STUCK_PODS,
-  REAPPLY_AFTER_OUR_OWN_REBOOT,
-  INTERRUPT_FAILS_ONCE,
-  CORDONED_NODE_GETS_A_FOREIGN_TAINT,
-  TWO_NODEWRIGHTS_IN_ORDER,
-  NODE_JOINS_TWO_REQUIRED_NODEWRIGHTS,
-  CANARY_FAILS;
+  ONE_NODE_AT_A_TIME(nodes(3).budget(1)),
+  SLOW_API_SERVER(nodes(4).budget(3).from(0, new Fault.SlowApi(ofSeconds(3)))),
+  LATE_NODE_WATCH(
+      nodes(2).interrupt("service").from(0, new Fault.LateWatches("Node", ofSeconds(6)))),
+  WRITES_STORED_BUT_UNANSWERED(
+      nodes(3)
+          .from(1, new Fault.LostAnswers(0.7))
+          .from(1, new Fault.LateWatches("", ofSeconds(30)))),
+  NODE_PATCHES_CONFLICT(nodes(2).from(1, new Fault.Conflicts("Node", "", 0.7))),
+  NODE_RESET_IS_SEEN_LATE(
+      nodes(1)
+          .from(1, new Fault.LateWatches("Node", ofSeconds(30)))
+          .at(2, new UserAction.SpoilRecord("n0", "alpha", "{}"))),
+  STATUS_RESET_DURING_A_WRITE(
+      nodes(2)
+          .from(1, new Fault.SlowApi(ofSeconds(3)))
+          .every(7, new UserAction.Reset("alpha", ""))),
+  NODE_REPLACED_DURING_A_WRITE(
+      nodes(1)
+          .from(1, new Fault.SlowApi(ofSeconds(3)))
+          .every(4, new UserAction.RecreateNode("n0", Duration.ofMillis(300)))),
+  TWO_LEADERS_OVERLAP(
+      nodes(3)
+          .budget(1)
+          .at(1, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
+          .from(1, new Fault.LateWatches("Job", ofSeconds(1)))),
+  OLD_LEADER_KEEPS_RUNNING(
+      nodes(3).budget(1).at(1, new UserAction.TakeOver(ofSeconds(1), ofSeconds(1), ofSeconds(0)))),
+  FROZEN_LEADER_DELETES_A_JOB_LATE(
+      nodes(3)
+          .from(0, new Fault.SlowSteps("", ofSeconds(30)))
+          .from(4, new Fault.SlowApi(ofSeconds(3)))
+          .at(5, new UserAction.ChangeEnv("alpha", "aide", "second"))
+          .at(5, new UserAction.TakeOver(ofSeconds(1), ofSeconds(2), ofSeconds(25)))),
+  NEW_LEADER_HAS_A_STALE_JOB_CACHE(
+      nodes(1)
+          .at(20, new UserAction.TakeOver(ofSeconds(11), ofSeconds(0), ofSeconds(0)))
+          .from(29, new Fault.LateWatches("Job", ofSeconds(30)))
+          .at(30, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))
+          .at(31, new UserAction.Reset("alpha", "n0"))),
+  NEW_LEADER_HAS_A_STALE_NODE_CACHE(
+      nodes(4)
+          .at(0, new UserAction.KillOperator(ofSeconds(40)))
+          .at(41, new UserAction.TakeOver(ofSeconds(7), ofSeconds(0), ofSeconds(0)))
+          .from(42, new Fault.LateWatches("Node", ofSeconds(30)))
+          .from(48, new Fault.SlowApi(ofSeconds(3)))),
+  JOB_DELETED_WHILE_ITS_POD_IS_STUCK(
+      nodes(1)
+          .from(0, new Fault.SlowSteps("", ofSeconds(30)))
+          .from(0, new Fault.PodsStuck(""))
+          .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
+          .at(3, new UserAction.DeleteJob("n0", "alpha"))),
+  JOB_DELETED_BEFORE_ITS_POD_IS_SEEN(
+      nodes(1)
+          .from(0, new Fault.PodsStuck(""))
+          .from(0, new Fault.LateWatches("Pod", ofSeconds(30)))
+          .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
+          .at(3, new UserAction.DeleteJob("n0", "alpha"))),
+  JOB_REPLACED_BEFORE_ITS_POD_IS_SEEN(
+      nodes(1)
+          .from(0, new Fault.PodsStuck(""))
+          .from(0, new Fault.LateWatches("Pod", ofSeconds(30)))
+          .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))),
+  EMPTY_LIST_HIDES_A_STUCK_POD(
+      nodes(1)
+          .from(0, new Fault.SlowSteps("", ofSeconds(30)))
+          .from(0, new Fault.PodsStuck(""))
+          .from(2, new Fault.BrokenWatches("Pod", 1, ofSeconds(1), true))
+          .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
+          .at(3, new UserAction.DeleteJob("n0", "alpha"))),
+  EMPTY_LISTS_DURING_A_ROLLOUT(
+      nodes(3).budget(1).every(5, new UserAction.BreakWatches(ofSeconds(1), true))),
+  DELETED_NODEWRIGHT_IS_REDELIVERED(
+      nodes(2)
+          .interrupt("service")
+          .aide(draft -> draft.uninstall(false, false))
+          .from(0, new Fault.RedeliveredWatches("NodeWright", ofSeconds(10)))
+          .at(8, new UserAction.DeleteNodeWright("alpha"))
+          .from(9, new Fault.SlowApi(ofSeconds(3)))),
+  NODEWRIGHT_DELETED(nodes(2).at(30, new UserAction.DeleteNodeWright("alpha"))),
+  CONFIG_EDITED(nodes(2).at(30, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))),
+  CONFIG_EDITED_DURING_A_ROLLOUT(
+      nodes(3).budget(1).at(13, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))),
+  CONFIG_EDIT_REQUIRES_A_REBOOT(
+      nodes(3)
+          .budget(1)
+          .aide(draft -> draft.configInterrupt("a.conf", "reboot"))
+          .at(60, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))),
+  DRAIN_WITH_STUCK_PODS(nodes(2).budget(1).interrupt("service").from(0, new Fault.PodsStuck(""))),
+  REAPPLY_AFTER_OUR_OWN_REBOOT(nodes(2).budget(1).interrupt("reboot").reapplyOnReboot()),
+  INTERRUPT_FAILS_ONCE(
+      nodes(2)
+          .interrupt("service")
+          .from(
+              0, new Fault.StepGoesWrong("alpha", "aide", "", "", 1, Fault.Wrong.INTERRUPT_FAILS))),
+  CORDONED_NODE_GETS_A_FOREIGN_TAINT(
+      nodes(3).budget(1).interrupt("reboot").at(12, new UserAction.Taint("n0", true))),
+  TWO_NODEWRIGHTS_IN_ORDER(nodes(3).budget(1).thenBeta("all")),
+  NODE_JOINS_TWO_REQUIRED_NODEWRIGHTS(
+      nodes(1)
+          .thenBeta("node")
+          .runtimeRequired()
+          .at(29, new UserAction.KillOperator(ofSeconds(5)))
+          .at(30, new UserAction.AddNode("n1"))),
+  CANARY_FAILS(nodes(3).canaryPolicy().from(0, new Fault.NodesFail("alpha", "", 1)));
 
-  Scenario withTiming(long seed) {
-    return builder().build(seed);
+  @SuppressWarnings("ImmutableEnumChecker") // only read after construction
+  private final ScenarioBuilder builder;
+
+  NamedScenario(ScenarioBuilder builder) {
+    this.builder = builder;
   }
 
-  private ScenarioBuilder builder() {
-    return switch (this) {
-      case ONE_NODE_AT_A_TIME -> nodes(3).budget(1);
-      case SLOW_API_SERVER -> nodes(4).budget(3).from(0, new Fault.SlowApi(ofSeconds(3)));
-      case LATE_NODE_WATCH ->
-          nodes(2).interrupt("service").from(0, new Fault.LateWatches("Node", ofSeconds(6)));
-      case WRITES_STORED_BUT_UNANSWERED ->
-          nodes(3)
-              .from(1, new Fault.LostAnswers(0.7))
-              .from(1, new Fault.LateWatches("", ofSeconds(30)));
-      case NODE_PATCHES_CONFLICT -> nodes(2).from(1, new Fault.Conflicts("Node", "", 0.7));
-      case NODE_RESET_IS_SEEN_LATE ->
-          nodes(1)
-              .from(1, new Fault.LateWatches("Node", ofSeconds(30)))
-              .at(2, new UserAction.SpoilRecord("n0", "alpha", "{}"));
-      case STATUS_RESET_DURING_A_WRITE ->
-          nodes(2)
-              .from(1, new Fault.SlowApi(ofSeconds(3)))
-              .every(7, new UserAction.Reset("alpha", ""));
-      case NODE_REPLACED_DURING_A_WRITE ->
-          nodes(1)
-              .from(1, new Fault.SlowApi(ofSeconds(3)))
-              .every(4, new UserAction.RecreateNode("n0", Duration.ofMillis(300)));
-      case TWO_LEADERS_OVERLAP ->
-          nodes(3)
-              .budget(1)
-              .at(1, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
-              .from(1, new Fault.LateWatches("Job", ofSeconds(1)));
-      case OLD_LEADER_KEEPS_RUNNING ->
-          nodes(3)
-              .budget(1)
-              .at(1, new UserAction.TakeOver(ofSeconds(1), ofSeconds(1), ofSeconds(0)));
-      case FROZEN_LEADER_DELETES_A_JOB_LATE ->
-          nodes(3)
-              .from(0, new Fault.SlowSteps("", ofSeconds(30)))
-              .from(4, new Fault.SlowApi(ofSeconds(3)))
-              .at(5, new UserAction.ChangeEnv("alpha", "aide", "second"))
-              .at(5, new UserAction.TakeOver(ofSeconds(1), ofSeconds(2), ofSeconds(25)));
-      case NEW_LEADER_HAS_A_STALE_JOB_CACHE ->
-          nodes(1)
-              .at(20, new UserAction.TakeOver(ofSeconds(11), ofSeconds(0), ofSeconds(0)))
-              .from(29, new Fault.LateWatches("Job", ofSeconds(30)))
-              .at(30, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))
-              .at(31, new UserAction.Reset("alpha", "n0"));
-      case NEW_LEADER_HAS_A_STALE_NODE_CACHE ->
-          nodes(4)
-              .at(0, new UserAction.KillOperator(ofSeconds(40)))
-              .at(41, new UserAction.TakeOver(ofSeconds(7), ofSeconds(0), ofSeconds(0)))
-              .from(42, new Fault.LateWatches("Node", ofSeconds(30)))
-              .from(48, new Fault.SlowApi(ofSeconds(3)));
-      case JOB_DELETED_WHILE_ITS_POD_IS_STUCK ->
-          nodes(1)
-              .from(0, new Fault.SlowSteps("", ofSeconds(30)))
-              .from(0, new Fault.PodsStuck(""))
-              .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
-              .at(3, new UserAction.DeleteJob("n0", "alpha"));
-      case JOB_DELETED_BEFORE_ITS_POD_IS_SEEN ->
-          nodes(1)
-              .from(0, new Fault.PodsStuck(""))
-              .from(0, new Fault.LateWatches("Pod", ofSeconds(30)))
-              .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
-              .at(3, new UserAction.DeleteJob("n0", "alpha"));
-      case JOB_REPLACED_BEFORE_ITS_POD_IS_SEEN ->
-          nodes(1)
-              .from(0, new Fault.PodsStuck(""))
-              .from(0, new Fault.LateWatches("Pod", ofSeconds(30)))
-              .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"));
-      case EMPTY_LIST_HIDES_A_STUCK_POD ->
-          nodes(1)
-              .from(0, new Fault.SlowSteps("", ofSeconds(30)))
-              .from(0, new Fault.PodsStuck(""))
-              .from(2, new Fault.BrokenWatches("Pod", 1, ofSeconds(1), true))
-              .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
-              .at(3, new UserAction.DeleteJob("n0", "alpha"));
-      case EMPTY_LISTS_DURING_A_ROLLOUT ->
-          nodes(3).budget(1).every(5, new UserAction.BreakWatches(ofSeconds(1), true));
-      case DELETED_NODEWRIGHT_IS_REDELIVERED ->
-          nodes(2)
-              .interrupt("service")
-              .aide(draft -> draft.uninstall(false, false))
-              .from(0, new Fault.RedeliveredWatches("NodeWright", ofSeconds(10)))
-              .at(5, new UserAction.DeleteNodeWright("alpha"));
-      case NODEWRIGHT_DELETED -> nodes(2).at(30, new UserAction.DeleteNodeWright("alpha"));
-      case CONFIG_EDITED ->
-          nodes(2).at(30, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"));
-      case CONFIG_EDITED_DURING_A_ROLLOUT ->
-          nodes(3)
-              .budget(1)
-              .at(13, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"));
-      case CONFIG_EDIT_REQUIRES_A_REBOOT ->
-          nodes(3)
-              .budget(1)
-              .aide(draft -> draft.configInterrupt("a.conf", "reboot"))
-              .at(60, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"));
-      case DRAIN_WITH_STUCK_PODS ->
-          nodes(2).budget(1).interrupt("service").from(0, new Fault.PodsStuck(""));
-      case REAPPLY_AFTER_OUR_OWN_REBOOT -> nodes(2).budget(1).interrupt("reboot").reapplyOnReboot();
-      case INTERRUPT_FAILS_ONCE ->
-          nodes(2)
-              .interrupt("service")
-              .from(
-                  0,
-                  new Fault.StepGoesWrong("alpha", "aide", "", "", 1, Fault.Wrong.INTERRUPT_FAILS));
-      case CORDONED_NODE_GETS_A_FOREIGN_TAINT ->
-          nodes(3).budget(1).interrupt("reboot").at(12, new UserAction.Taint("n0", true));
-      case TWO_NODEWRIGHTS_IN_ORDER -> nodes(3).budget(1).thenBeta("all");
-      case NODE_JOINS_TWO_REQUIRED_NODEWRIGHTS ->
-          nodes(1)
-              .thenBeta("node")
-              .runtimeRequired()
-              .at(29, new UserAction.KillOperator(ofSeconds(5)))
-              .at(30, new UserAction.AddNode("n1"));
-      case CANARY_FAILS -> nodes(3).canaryPolicy().from(0, new Fault.NodesFail("alpha", "", 1));
-    };
+  Scenario withTiming(long seed) {
+    return builder.build(seed);
   }
 }
