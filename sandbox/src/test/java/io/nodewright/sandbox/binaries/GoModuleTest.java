@@ -33,9 +33,9 @@ class GoModuleTest {
 
         go 1.24.0
 
-        require k8s.io/kubernetes v1.34.4
+        require k8s.io/kubernetes v1.34.3
 
-        replace k8s.io/api => k8s.io/api v0.34.4
+        replace k8s.io/api => k8s.io/api v0.34.3
         """,
         GoModule.requiring(KubeProgram.ALL.get(1), upstream)
             .replace("godebug default=go1.24\n", ""));
