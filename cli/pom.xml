@@ -76,6 +76,14 @@
     </resources>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Tests of unknown hosts must not send DNS queries. -->
+          <argLine>${test.jvm.arguments} -XX:TieredStopAtLevel=${test.jit.level} -Djdk.net.hosts.file=/etc/hosts</argLine>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- What the program runs with. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -117,7 +117,9 @@ class AuthoringTest {
     assertEquals(
         "Error: cannot reach " + at + ": connection refused\n",
         built(demo, "--base", at + "/busybox:1").err());
-
+    assertEquals(
+        "Error: cannot reach nowhere.invalid: no such host\n",
+        built(demo, "--base", "nowhere.invalid/busybox:1").err());
     Transcript tagged = built(demo, "--base", "this-computer", "--tag", "demo:2.0.0", "--dry-run");
     assertEquals(
         "Warning: the tag is 2.0.0, but the operator pulls tag 1.0.0 for version 1.0.0\n",

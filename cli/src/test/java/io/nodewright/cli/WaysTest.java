@@ -56,14 +56,16 @@ class WaysTest {
   }
 
   @Test
-  @DisplayName("HTTP_PROXY applies to remote servers only")
+  @DisplayName("HTTP_PROXY applies to remote servers that NO_PROXY does not name")
   void environment() throws IOException {
-    Map<String, String> set = Map.of("HTTP_PROXY", proxy.address());
+    Map<String, String> set = Map.of("HTTP_PROXY", proxy.address(), "NO_PROXY", "spared.example");
     assertEquals(0, run(set, file("a", SERVER, "")).code());
     assertEquals("GET http://api.example:6443/apis HTTP/1.1", proxy.asked().getFirst());
     int before = proxy.asked().size();
     assertEquals(0, run(set, file("b", cluster.address(), "")).code());
-
+    assertEquals(
+        "Error: cannot reach the API server at http://spared.example:1: no such host\n",
+        run(set, file("c", "http://spared.example:1", "")).err());
     assertEquals(before, proxy.asked().size());
   }
 
