@@ -89,7 +89,7 @@ controllerManager:
       packagePriorityClassName: ""
       # Pull policy of the package and agent images in stage pods.
       packagePullPolicy: Always
-      # How long the reconcile loop may stall before the replica gives up leadership and fails its liveness probe.
+      # How long the reconcile loop may stall before the replica gives up leadership and fails its liveness probe. At least 5s.
       reconcileStallTimeout: 2m
       # Taint removed once a node's runtime-required packages are complete, as [prefix/]key[=value]:Effect.
       runtimeRequiredTaint: nodewright.nvidia.com=runtime-required:NoSchedule

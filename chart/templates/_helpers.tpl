@@ -84,13 +84,14 @@ app.kubernetes.io/component: {{ .component }}
 {{- include "nodewright.shortName" (list (regexReplaceAll "^[0-9]" $prefix "nw-${0}") (last .)) -}}
 {{- end -}}
 
-{{/* Helm drops keys that are set to null, so IDs missing from the user's values must not be restored from the defaults. */}}
+{{/* Helm drops keys that are set to null, so IDs missing from the user's values must not be restored from the defaults.
+Without runAsNonRoot, the values come from --reuse-values of a release that had no such defaults. */}}
 {{- define "nodewright.podSecurityContext" -}}
 {{- $context := (include "nodewright.values" . | fromYaml).controllerManager.podSecurityContext -}}
 {{- with (.Values.controllerManager).podSecurityContext -}}
 {{- $given := . -}}
 {{- range $id := list "runAsUser" "runAsGroup" "fsGroup" -}}
-{{- if kindIs "invalid" (index $given $id) -}}
+{{- if and (kindIs "invalid" (index $given $id)) (or (hasKey $given $id) (hasKey $given "runAsNonRoot")) -}}
 {{- $_ := unset $context $id -}}
 {{- end -}}
 {{- end -}}
