@@ -42,7 +42,10 @@ public record AuditLog(SortedSet<Grant> used, List<String> refused) {
     JsonNode object = event.path("objectRef");
     String verb = event.path("verb").asString("");
     if (event.path("responseStatus").path("code").asInt(0) == FORBIDDEN) {
-      refused.add(verb + " " + event.path("requestURI").asString(""));
+      // For up to 30 s after a CRD is created, the API server may reject owner references to it.
+      if (!event.at("/responseStatus/message").asString("").contains("cannot find RESTMapping")) {
+        refused.add(verb + " " + event.path("requestURI").asString(""));
+      }
     } else if (!object.isMissingNode()) {
       String subresource = object.path("subresource").asString("");
       used.add(

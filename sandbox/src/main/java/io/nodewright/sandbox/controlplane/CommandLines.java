@@ -89,7 +89,7 @@ record CommandLines(
                 "--tls-private-key-file=" + key("kube-apiserver.key"),
                 "--client-ca-file=" + key("ca.crt"),
                 "--authorization-mode=Node,RBAC",
-                "--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement",
+                "--enable-admission-plugins=NodeRestriction",
                 "--allow-privileged",
                 "--kubelet-certificate-authority=" + key("ca.crt"),
                 "--kubelet-client-certificate=" + key("kubelet-client.crt"),
@@ -102,6 +102,8 @@ record CommandLines(
                 "--profiling=false"));
     words.addAll(settings.reach().nodes() ? forNodes() : forThisComputer());
     if (settings.audit()) {
+      // Only where permissions are checked: it can take 30 s to notice a new CRD.
+      words.add("--enable-admission-plugins=OwnerReferencesPermissionEnforcement");
       words.add("--audit-log-path=" + settings.auditLog());
       words.add("--audit-policy-file=" + settings.auditPolicy());
       words.add("--audit-log-maxsize=2000");

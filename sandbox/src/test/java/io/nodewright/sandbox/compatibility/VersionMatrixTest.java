@@ -98,7 +98,13 @@ class VersionMatrixTest {
             .toList();
     assertTrue(requests.stream().anyMatch(line -> line.contains("/leases/")), "no leader election");
     assertEquals(
-        List.of(), requests.stream().filter(line -> line.contains("\"code\":403")).toList());
+        List.of(),
+        requests.stream()
+            .filter(line -> line.contains("\"code\":403"))
+            // For up to 30 s after a CRD is created, the API server may reject owner references to
+            // it.
+            .filter(line -> !line.contains("cannot find RESTMapping"))
+            .toList());
   }
 
   private static void assertServesLogs(Sandbox sandbox) throws IOException {
