@@ -94,7 +94,8 @@ class ChartOnServerTest {
     "update, nodewrights.nodewright.nvidia.com, nodewright, no",
     "delete, nodewrights.nodewright.nvidia.com, nodewright, no",
     "get, deploymentpolicies.nodewright.nvidia.com, nodewright, yes",
-    "create, deploymentpolicies.nodewright.nvidia.com, nodewright, no",
+    "create, deploymentpolicies.nodewright.nvidia.com, nodewright, yes", // for legacy mirrors
+    "delete, deploymentpolicies.nodewright.nvidia.com, nodewright, no",
     "update, jobs.batch, nodewright, no",
     "update, secrets/webhook-cert, nodewright, yes",
     "patch, secrets/webhook-cert, nodewright, no",
