@@ -17,15 +17,15 @@ final class ConfigRules {
   private ConfigRules() {}
 
   static void check(PackageConfig config, StepFiles files, Findings findings) {
-    someWork(config, findings); // rules 1 and 2
-    config.modes().forEach((mode, steps) -> upgradeSteps(mode, steps, findings)); // rule 3
+    someWork(config, findings);
+    config.modes().forEach((mode, steps) -> upgradeSteps(mode, steps, findings));
     for (Mode mode : WORK) {
-      hasItsCheck(config, mode, findings); // rule 4
+      hasItsCheck(config, mode, findings);
     }
     for (Mode mode : WORK) {
-      stepsHaveTheirChecks(config, mode, findings); // rule 5
+      stepsHaveTheirChecks(config, mode, findings);
     }
-    stepFiles(config.allSteps().stream().map(Step::path).toList(), files, findings); // rule 6
+    stepFiles(config.allSteps().stream().map(Step::path).toList(), files, findings);
   }
 
   private static void someWork(PackageConfig config, Findings findings) {
@@ -97,7 +97,7 @@ final class ConfigRules {
     return path.substring(0, dot) + "_check" + extension;
   }
 
-  /// Rule 6, for these paths.
+  /// Checks the step files at these paths.
   static void stepFiles(List<String> paths, StepFiles files, Findings findings) {
     SortedSet<String> outside = new TreeSet<>();
     SortedSet<String> missing = new TreeSet<>();

@@ -68,11 +68,11 @@ public final class Operators {
   /// Tries each source in order of precedence.
   private Found discover() {
     if (!given.isEmpty()) {
-      return new Found(given, readableIn(given)); // step 0
+      return new Found(given, readableIn(given));
     }
     List<Deployed> usual = readableIn(DEFAULT);
     if (!usual.isEmpty()) {
-      return new Found(DEFAULT, usual); // step 1
+      return new Found(DEFAULT, usual);
     }
     List<Deployed> legacy = readableIn(LEGACY);
     if (!legacy.isEmpty()) {
@@ -81,7 +81,7 @@ public final class Operators {
               + " \"nodewright\" (pass --namespace skyhook to hide this note)");
       return new Found(LEGACY, legacy);
     }
-    return anywhere(); // steps 3 and 4
+    return anywhere();
   }
 
   private Found anywhere() {

@@ -29,7 +29,7 @@ public final class Preflight {
                 + Keys.LEGACY_GROUP
                 + " but not "
                 + Keys.GROUP
-                + "; upgrade the operator to a NodeWright-capable version to use this CLI" // CE1
+                + "; upgrade the operator to a NodeWright-capable version to use this CLI"
             : "this cluster does not serve "
                 + Keys.GROUP
                 + "; is the NodeWright operator installed?");

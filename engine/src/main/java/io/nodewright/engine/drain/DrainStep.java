@@ -170,23 +170,23 @@ public sealed interface DrainStep {
     if (pods.remaining().isEmpty()) {
       return new Drained();
     }
-    Instant since = DrainStart.read(facts.startText()).orElse(DrainStart.of(now)); // step 3
+    Instant since = DrainStart.read(facts.startText()).orElse(DrainStart.of(now));
     List<DrainBlocker> standing = pods.standing(facts, nodeWright);
     List<DrainBlocker> all = new ArrayList<>(pods.blocks());
     all.addAll(standing);
     all.sort(Comparator.naturalOrder());
     if (settings.bounded() && !since.plus(settings.timeout()).isAfter(now)) {
-      return new TimedOut(since, pods.remaining(), all); // step 4
+      return new TimedOut(since, pods.remaining(), all);
     }
     if (!pods.blocks().isEmpty()) {
-      return new Held(since, all); // step 5
+      return new Held(since, all);
     }
     Optional<Instant> until = facts.pausesUntil(now);
     if (!standing.isEmpty() && until.isPresent()) {
-      return new Pauses(since, standing, until.get()); // step 6
+      return new Pauses(since, standing, until.get());
     }
     return pods.evict().isEmpty() && pods.delete().isEmpty()
         ? new Awaits(since, pods.awaited())
-        : new Call(since, pods.evict(), pods.delete(), pods.awaited(), standing); // step 7
+        : new Call(since, pods.evict(), pods.delete(), pods.awaited(), standing);
   }
 }

@@ -58,7 +58,7 @@ public sealed interface NextStage {
       Collection<String> changedKeys) {
     Optional<PackageRecord> entry = Optional.ofNullable(entries.get(spec.ref()));
     if (entry.isEmpty()) {
-      return uninstall ? new Nothing() : new Begin(firstRecord(spec, entries)); // 4.10; 4.1, 4.3
+      return uninstall ? new Nothing() : new Begin(firstRecord(spec, entries));
     }
     if (entry.get().at(Stage.UNINSTALL_INTERRUPT, StageState.COMPLETE)) {
       return new Remove(entry.get());
@@ -75,12 +75,12 @@ public sealed interface NextStage {
       boolean failedForGood,
       Collection<String> changedKeys) {
     if (entry.stage() == Stage.UNINSTALL) {
-      return new Cancel(starting(spec, Stage.APPLY, entries)); // 4.9
+      return new Cancel(starting(spec, Stage.APPLY, entries));
     }
     if (entry.state() != StageState.COMPLETE) {
       return resumed(spec, entries, entry, failedForGood);
     }
-    Optional<Stage> again = new RecordedVersions(spec, entries).runsAgain(); // 4.5 rows 1, 2
+    Optional<Stage> again = new RecordedVersions(spec, entries).runsAgain();
     if (again.isPresent()) {
       return new Begin(starting(spec, again.get(), entries));
     }
@@ -88,9 +88,9 @@ public sealed interface NextStage {
       return new Nothing();
     }
     return switch (entry.stage()) {
-      case APPLY, UPGRADE -> new Begin(entry.movedTo(Stage.CONFIG, spec)); // 4.1 #3
-      case CONFIG -> new OwesInterrupt(entry); // 4.2 #6
-      case INTERRUPT -> new Begin(entry.movedTo(Stage.POST_INTERRUPT, spec)); // 4.2 #8
+      case APPLY, UPGRADE -> new Begin(entry.movedTo(Stage.CONFIG, spec));
+      case CONFIG -> new OwesInterrupt(entry);
+      case INTERRUPT -> new Begin(entry.movedTo(Stage.POST_INTERRUPT, spec));
       case POST_INTERRUPT, UNINSTALL, UNINSTALL_INTERRUPT -> new Nothing();
     };
   }
@@ -100,17 +100,17 @@ public sealed interface NextStage {
     if (entry.inUninstallCycle()) {
       return open(entry, failedForGood);
     }
-    boolean leaves = entry.state() == StageState.COMPLETE || failedForGood; // 4.8 #1, #3
+    boolean leaves = entry.state() == StageState.COMPLETE || failedForGood;
     return leaves
         ? new Begin(entry.movedTo(Stage.UNINSTALL, spec))
-        : new Continue(entry); // 4.8 #2: the stage in flight runs to its end
+        : new Continue(entry); // the stage in flight runs to its end
   }
 
   private static NextStage open(PackageRecord entry, boolean failedForGood) {
     return failedForGood ? new TimedOut(entry) : new Continue(entry);
   }
 
-  /// 4.5 row 3: where another version ran meanwhile, the stage gets a fresh Job, and its run comes
+  /// Where another version ran meanwhile, the stage gets a fresh Job, and its run comes
   /// after that one. Past its installation it starts over: what it installed may be on the host no
   /// more.
   private static NextStage resumed(

@@ -15,7 +15,7 @@ final class Decoding {
 
   /// Reads an object.
   ///
-  /// @throws Undecodable naming the field that cannot be read (V26)
+  /// @throws Undecodable naming the field that cannot be read
   static <T> T read(JsonNode object, Class<T> kind) throws Undecodable {
     try {
       T read = CLIENT.unmarshal(object.toString(), kind);

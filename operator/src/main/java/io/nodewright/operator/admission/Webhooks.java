@@ -68,7 +68,7 @@ public final class Webhooks implements AutoCloseable {
     return served.serial();
   }
 
-  /// Whether API servers can call us (O10).
+  /// Whether API servers can call us.
   public boolean ready() {
     return keeper.ready();
   }

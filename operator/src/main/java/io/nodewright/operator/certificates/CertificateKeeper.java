@@ -73,7 +73,7 @@ public final class CertificateKeeper implements AutoCloseable {
     thread.start();
   }
 
-  /// Whether what is served is valid and every API server that calls us accepts it (O10). Who has
+  /// Whether what is served is valid and every API server that calls us accepts it. Who has
   /// not looked for as long as an old authority is trusted may serve one that nobody trusts.
   public boolean ready() {
     ServingCertificate now = served.get();

@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /// The webhook configurations as the API server has them: which entries call us, and whom they
 /// trust. Ours are the entries that call our Service, in a configuration with our label; no other
-/// entry is ever changed (O12).
+/// entry is ever changed.
 final class WebhookTrust {
 
   private final KubernetesClient client;
@@ -41,7 +41,7 @@ final class WebhookTrust {
     }
 
     /// Whether a new certificate is ours to make: not while all that is called here is another
-    /// Service, whose pods would make theirs in turn (O9).
+    /// Service, whose pods would make theirs in turn.
     boolean mayMint() {
       return !bundles.isEmpty() || !othersHere;
     }
