@@ -1,4 +1,4 @@
-# What a Skyhook operator leaves behind: a finished rollout, an unfinished one, and an invalid object.
+# What a Skyhook operator leaves behind: finished, unfinished, stopped and paused rollouts, and an invalid object.
 apiVersion: skyhook.nvidia.com/v1alpha1
 kind: DeploymentPolicy
 metadata: {name: careful}
@@ -37,10 +37,47 @@ spec:
   priority: 3000000000
   nodeSelectors: {matchLabels: {pool: none}}
 ---
+apiVersion: skyhook.nvidia.com/v1alpha1
+kind: DeploymentPolicy
+metadata: {name: strict}
+spec: {default: {budget: {count: 1}, strategy: {fixed: {failureThreshold: 1}}}}
+---
+apiVersion: skyhook.nvidia.com/v1alpha1
+kind: Skyhook
+metadata: {name: halted, finalizers: [skyhook.nvidia.com/skyhook]}
+spec:
+  priority: 300
+  deploymentPolicy: strict
+  nodeSelectors: {matchLabels: {kubernetes.io/hostname: hollow-3}}
+  packages: {boot: {version: 1.2.3, image: example/boot, configMap: {grub.conf: quiet}}}
+status:
+  status: erroring
+  configUpdates: {boot: [grub.conf]}
+  compartmentStatuses: {__default__: {batchState: {shouldStop: true, consecutiveFailures: 1}}}
+---
+apiVersion: skyhook.nvidia.com/v1alpha1
+kind: Skyhook
+metadata: {name: suspended, annotations: {skyhook.nvidia.com/pause: "true"}}
+spec:
+  priority: 400
+  nodeSelectors: {matchLabels: {kubernetes.io/hostname: hollow-3}}
+  packages: {boot: {version: 1.2.3, image: example/boot, configMap: {grub.conf: quiet}}}
+status: {status: paused, configUpdates: {boot: [grub.conf]}}
+---
+# First in order on the node where the pod of `rolling` runs.
+apiVersion: skyhook.nvidia.com/v1alpha1
+kind: Skyhook
+metadata: {name: neighbor}
+spec:
+  priority: 100
+  nodeSelectors: {matchLabels: {rack: shared}}
+  additionalTolerations: [{operator: Exists}]
+  packages: {motd: {version: 1.0.0, image: example/motd}}
+---
 # This node has no kubelet, so its pod never finishes.
 apiVersion: v1
 kind: Node
-metadata: {name: occupied, labels: {pool: rolling}}
+metadata: {name: occupied, labels: {pool: rolling, rack: shared}}
 ---
 apiVersion: v1
 kind: Pod

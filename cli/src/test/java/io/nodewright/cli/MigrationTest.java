@@ -93,6 +93,10 @@ class MigrationTest {
         cluster.plugin("explain", "tuning").out(), "rolling (in_progress)", "migrate --check");
     assertContains(cluster.log(), "Migration hold");
     assertFalse(cluster.get("/api/v1/nodes").toString().contains(Keys.PREFIX));
+
+    cluster.await("halted", CONDITIONS, "SkyhookRolloutUnfinished");
+    cluster.kubectl("delete skyhook halted --timeout=2m");
+    assertContains(cluster.kubectl("get configmap halted-boot-1.2.3 -o yaml"), "kind: NodeWright");
   }
 
   @Test
@@ -131,14 +135,18 @@ class MigrationTest {
       JsonNode adopted = cluster.get(CONFIG_MAPS + label + "," + LegacyKeys.of(label));
       assertEquals(
           List.of("NodeWright"),
-          adopted.at("/items/0/metadata/ownerReferences").findValuesAsString("kind"));
+          adopted.findValues("ownerReferences").stream()
+              .flatMap(owners -> owners.findValuesAsString("kind").stream())
+              .distinct()
+              .toList());
     }
   }
 
   @Test
   @Order(4)
-  @DisplayName("O30 no Job starts beside an unfinished package pod of the Skyhook")
+  @DisplayName("O30 no Job starts beside an unfinished package pod of any Skyhook")
   void waitsForLegacyPod() throws IOException {
+    cluster.await("neighbor", "/status/packageList", "motd");
     assertEquals(0, cluster.jobs(Keys.NODE, "occupied"));
     assertContains(cluster.events("reason=Migration"), "No stage starts on occupied");
 
@@ -245,11 +253,16 @@ class MigrationTest {
             .formatted(Keys.MIRRORED_GENERATION));
     cluster.killOperator();
     cluster.kubectl(
+        "patch node hollow-2 --field-manager=earlier-operator -p",
+        "metadata: {annotations: {skyhook.nvidia.com/cordon_tuning: 'true'}}\nspec: {unschedulable: true}");
+    cluster.kubectl(
         "annotate node hollow-0", Keys.nodeState("tuning") + "-", Keys.version("tuning") + "-");
     cluster.restartOperator();
     cluster.await("tuning", ANNOTATIONS, Keys.LEGACY_PRUNED_AT);
 
     assertFalse(cluster.node("hollow-0").toString().contains("grub"));
+    assertTrue(cluster.node("hollow-2").at("/spec/unschedulable").asBoolean(false));
+    assertFalse(cluster.node("hollow-2").toString().contains("f:unschedulable"), "a claim is left");
     for (String node : SkyhookCluster.TUNED_NODES) {
       assertEquals(
           Set.of("pool"),
@@ -259,7 +272,7 @@ class MigrationTest {
               .map(match -> match.group(1))
               .collect(Collectors.toSet()));
     }
-    assertEquals(0, cluster.get(CONFIG_MAPS + Keys.LEGACY_NAME).path("items").size());
+    assertEquals(0, cluster.get(CONFIG_MAPS + Keys.LEGACY_NAME + "%3Dtuning").path("items").size());
     assertEquals("", cluster.kubectl("get pod tuning-grub --ignore-not-found"));
     cluster.until(
         "the outdated policy is synced",
@@ -337,6 +350,20 @@ class MigrationTest {
     cluster.await("later", STATUS, "disabled");
     assertContains(
         cluster.plugin("migrate", "--check").out(), "pruned when the rollback window ends");
+  }
+
+  @Test
+  @Order(13)
+  @DisplayName("a stop and an unfinished config change outlast the Skyhook")
+  void rolloutState() {
+    for (String name : List.of("halted", "suspended")) {
+      assertContains(
+          cluster.nodeWright(name).path("status").toString(),
+          "boot:1.2.3",
+          "\"configUpdates\":{\"boot\":[\"grub.conf\"]}");
+    }
+    assertContains(cluster.nodeWright("halted").path("status").toString(), "\"shouldStop\":true");
+    assertEquals(0, cluster.jobs(Keys.NAME, "halted"));
   }
 
   private static void assertDenied(String reason, Executable request) {

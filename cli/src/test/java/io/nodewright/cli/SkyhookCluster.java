@@ -47,17 +47,6 @@ final class SkyhookCluster implements AutoCloseable {
         conditions: [{type: skyhook.nvidia.com/tuning/NotReady, status: "False", reason: Complete}]
       """
           .formatted(STATE);
-  private static final String CONFIG_MAP =
-      """
-      apiVersion: v1
-      kind: ConfigMap
-      metadata:
-        name: %s
-        labels: {%s: tuning}
-        ownerReferences:
-          - {apiVersion: skyhook.nvidia.com/v1alpha1, kind: Skyhook, name: tuning, uid: %s, controller: true}
-      data: {grub.conf: quiet}
-      """;
 
   private final Path folder;
   private final Sandbox sandbox;
@@ -81,11 +70,26 @@ final class SkyhookCluster implements AutoCloseable {
     kubectl("label node node-0 node-1 pool=hosts");
     kubectl("label node hollow-3 pool=rolling");
     kubectl("patch node " + String.join(" ", TUNED_NODES) + " --subresource=status -p", NODE_STATE);
-    String uid = get(LegacyKind.SKYHOOK.path() + "/tuning").at("/metadata/uid").stringValue();
-    apply(CONFIG_MAP.formatted("tuning-grub-1.2.3", Keys.LEGACY_NAME, uid));
+    addConfigMap("tuning-grub-1.2.3", Keys.LEGACY_NAME, "tuning");
+    addConfigMap(
+        Names.metadataConfigMap("tuning", "hollow-0"), Keys.LEGACY_NODE_METADATA, "tuning");
+    addConfigMap("halted-boot-1.2.3", Keys.LEGACY_NAME, "halted");
+  }
+
+  private void addConfigMap(String name, String label, String skyhook) throws IOException {
+    String uid = get(LegacyKind.SKYHOOK.path() + "/" + skyhook).at("/metadata/uid").stringValue();
     apply(
-        CONFIG_MAP.formatted(
-            Names.metadataConfigMap("tuning", "hollow-0"), Keys.LEGACY_NODE_METADATA, uid));
+        """
+        apiVersion: v1
+        kind: ConfigMap
+        metadata:
+          name: %1$s
+          labels: {%2$s: %3$s}
+          ownerReferences:
+            - {apiVersion: skyhook.nvidia.com/v1alpha1, kind: Skyhook, name: %3$s, uid: %4$s, controller: true}
+        data: {grub.conf: quiet}
+        """
+            .formatted(name, label, skyhook, uid));
   }
 
   private static String permissiveCrd(LegacyKind kind) {

@@ -265,7 +265,7 @@ final class OperatorProcess {
     @Override
     public SortedMap<String, String> busyNodes(
         String nodeWright, SortedMap<String, String> inProgress) {
-      return migration.withOccupiedNodes(nodeWright, inProgress);
+      return migration.withOccupiedNodes(inProgress);
     }
 
     @Override

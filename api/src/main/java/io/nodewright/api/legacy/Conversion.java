@@ -1,6 +1,7 @@
 package io.nodewright.api.legacy;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.value.Patches;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,6 +27,10 @@ public final class Conversion {
     annotations.put(Keys.MIRRORED_GENERATION, Long.toString(generation(source)));
     if (kind == LegacyKind.SKYHOOK) {
       flowControl(source).forEach(annotations::put);
+      ObjectNode stopped = stoppedCompartments(source);
+      if (!stopped.isEmpty()) {
+        annotations.put(Keys.STOPPED_COMPARTMENTS, stopped.toString());
+      }
     }
     return target.set("spec", spec(source));
   }
@@ -48,6 +53,24 @@ public final class Conversion {
     operation(patch, "add", stamp).put("value", Long.toString(generation(source)));
     operation(patch, "add", "/spec").set("value", spec(source));
     return Optional.of(patch.toString());
+  }
+
+  /// A merge patch of the status subresource that copies the configMap keys still rolling out,
+  /// which select the `configInterrupts` that nodes owe. Empty once the NodeWright keeps its own
+  /// record.
+  public static Optional<String> configUpdates(JsonNode skyhook, JsonNode target) {
+    JsonNode updates = skyhook.at("/status/configUpdates");
+    if (updates.isEmpty()
+        || updates.equals(target.at("/status/configUpdates"))
+        || !target.at("/status/packageList").stringValue("").isEmpty()
+        || !annotation(target, Keys.LEGACY_MIGRATED_AT).isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Patches.merge(
+            target.at("/metadata/uid").stringValue(""),
+            Map.of("resourceVersion", target.at("/metadata/resourceVersion").stringValue("")),
+            Map.of("status", Map.of("configUpdates", updates))));
   }
 
   /// Drops the image's tag if it repeats the package version. Any other tag stays, to be rejected.
@@ -92,6 +115,18 @@ public final class Conversion {
       }
     }
     return spec;
+  }
+
+  /// Consecutive failed batches by stopped compartment.
+  private static ObjectNode stoppedCompartments(JsonNode skyhook) {
+    ObjectNode stopped = JsonNodeFactory.instance.objectNode();
+    for (var compartment : skyhook.at("/status/compartmentStatuses").properties()) {
+      JsonNode batch = compartment.getValue().path("batchState");
+      if (batch.path("shouldStop").asBoolean(false)) {
+        stopped.put(compartment.getKey(), batch.path("consecutiveFailures").asInt(1));
+      }
+    }
+    return stopped;
   }
 
   private static long generation(JsonNode object) {

@@ -11,6 +11,8 @@ import io.nodewright.engine.drain.CordonFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Reads from `managedFields` who else wants a node cordoned.
 public final class CordonClaims {
@@ -38,25 +40,54 @@ public final class CordonClaims {
 
   /// Extends the patch that leaves a cordon to another manager so that it also gives up our
   /// ownership of the field. Otherwise the node would stay cordoned after that manager withdraws.
+  /// While we still hold the cordon, only an earlier operator gives it up: see [#beforeRemoving].
   ///
   /// @param node the version of the node that `patch` is conditional on
   public static JsonPatch handOver(JsonPatch patch, Action.PatchNode action, Node node) {
     CordonFacts cordon = action.seen().cordon(action.nodeWright());
-    if (!action.edits().contains(new NodeEdit.ReleaseCordon(false))
-        || !cordon.others().isEmpty()
-        || cordon.persistent()) {
+    if (!action.edits().contains(new NodeEdit.ReleaseCordon(false))) {
       return patch;
     }
     List<PatchOperation> operations = new ArrayList<>(patch.operations());
+    operations.addAll(
+        cordon.others().isEmpty() && !cordon.persistent()
+            ? disown(node, CordonClaims::ours)
+            : disownEarlierOperator(node, Keys.cordon(action.nodeWright())));
+    return new JsonPatch(operations);
+  }
+
+  /// The patch to send before an owner annotation is removed, if an earlier operator cordoned with
+  /// it. Without the annotation, that operator's claim would look foreign and never be lifted.
+  public static Optional<JsonPatch> beforeRemoving(String annotation, Node node) {
+    List<PatchOperation> operations = new ArrayList<>(disownEarlierOperator(node, annotation));
+    if (operations.isEmpty()) {
+      return Optional.empty();
+    }
+    operations.addFirst(
+        new PatchOperation.Test(
+            "/metadata/resourceVersion", node.getMetadata().getResourceVersion()));
+    return Optional.of(new JsonPatch(operations));
+  }
+
+  private static List<PatchOperation> disownEarlierOperator(Node node, String annotation) {
+    return disown(
+        node,
+        entry ->
+            !OPERATOR.equals(entry.getManager())
+                && annotations(entry).containsKey("f:" + annotation));
+  }
+
+  private static List<PatchOperation> disown(Node node, Predicate<ManagedFieldsEntry> manager) {
+    List<PatchOperation> operations = new ArrayList<>();
     List<ManagedFieldsEntry> entries = Absent.list(node.getMetadata().getManagedFields());
     for (int i = 0; i < entries.size(); i++) {
-      if (cordons(entries.get(i)) && ours(entries.get(i))) {
+      if (cordons(entries.get(i)) && manager.test(entries.get(i))) {
         operations.add(
             new PatchOperation.Remove(
                 "/metadata/managedFields/" + i + "/fieldsV1/f:spec/f:unschedulable"));
       }
     }
-    return new JsonPatch(operations);
+    return operations;
   }
 
   private static boolean cordons(ManagedFieldsEntry entry) {
@@ -65,8 +96,12 @@ public final class CordonClaims {
 
   private static boolean ours(ManagedFieldsEntry entry) {
     return OPERATOR.equals(entry.getManager())
-        || child(child(fields(entry), "f:metadata"), "f:annotations").keySet().stream()
+        || annotations(entry).keySet().stream()
             .anyMatch(key -> OWNER_RECORDS.stream().anyMatch(String.valueOf(key)::startsWith));
+  }
+
+  private static Map<?, ?> annotations(ManagedFieldsEntry entry) {
+    return child(child(fields(entry), "f:metadata"), "f:annotations");
   }
 
   private static Map<?, ?> fields(ManagedFieldsEntry entry) {

@@ -3,6 +3,7 @@ package io.nodewright.api.legacy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.nodewright.api.Keys;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,36 @@ class ConversionTest {
             "metadata: {uid: u, annotations: {%s: '%s', %s: '%s'}}"
                 .formatted(Keys.MIRRORED_FROM, from, Keys.MIRRORED_GENERATION, generation));
     assertEquals(updated, Conversion.update(SOURCE, target).isPresent());
+  }
+
+  @Test
+  void stoppedCompartmentsStayStopped() {
+    JsonNode skyhook =
+        json(
+            """
+        status:
+          compartmentStatuses:
+            canary: {batchState: {shouldStop: true, consecutiveFailures: 2}}
+            rest: {batchState: {consecutiveFailures: 1}}
+        """);
+    assertEquals(
+        "{\"canary\":2}",
+        Conversion.annotation(
+            Conversion.target(LegacyKind.SKYHOOK, skyhook), Keys.STOPPED_COMPARTMENTS));
+  }
+
+  @ParameterizedTest(name = "config updates are copied to {0}: {1}")
+  @CsvSource({
+    "status: {status: blocked}, true",
+    "status: {configUpdates: {grub: [grub.conf]}}, false",
+    "status: {packageList: grub}, false",
+    "metadata: {annotations: {" + Keys.LEGACY_MIGRATED_AT + ": today}}, false"
+  })
+  void configUpdates(String target, boolean copied) {
+    JsonNode skyhook = json("status: {configUpdates: {grub: [grub.conf]}}");
+    assertEquals(
+        copied ? Optional.of(skyhook.path("status")) : Optional.empty(),
+        Conversion.configUpdates(skyhook, json(target)).map(patch -> json(patch).path("status")));
   }
 
   private static JsonNode json(String yaml) {

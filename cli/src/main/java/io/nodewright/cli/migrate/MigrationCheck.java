@@ -158,12 +158,8 @@ public final class MigrationCheck {
           if (LegacyPods.unfinished(pod)) {
             ObjectMeta meta = pod.getMetadata();
             warnings.add(
-                "NodeWright %s starts no stage on node %s until pod %s/%s finishes or is deleted"
-                    .formatted(
-                        meta.getLabels().get(Keys.LEGACY_NAME),
-                        pod.getSpec().getNodeName(),
-                        meta.getNamespace(),
-                        meta.getName()));
+                "no stage starts on node %s until pod %s/%s finishes or is deleted"
+                    .formatted(pod.getSpec().getNodeName(), meta.getNamespace(), meta.getName()));
           }
         });
     return warnings;

@@ -110,9 +110,8 @@ public sealed interface NextStage {
     return failedForGood ? new TimedOut(entry) : new Continue(entry);
   }
 
-  /// Where another version ran meanwhile, the stage gets a fresh Job, and its run comes
-  /// after that one. Past its installation it starts over: what it installed may be on the host no
-  /// more.
+  /// Where another version ran meanwhile, the stage gets a fresh Job, and its run comes after that
+  /// one. Past its installation it starts over: what it installed may be on the host no more.
   private static NextStage resumed(
       PackageSpec spec,
       Map<PackageRef, PackageRecord> entries,

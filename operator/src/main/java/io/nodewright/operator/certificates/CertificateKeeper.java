@@ -73,8 +73,8 @@ public final class CertificateKeeper implements AutoCloseable {
     thread.start();
   }
 
-  /// Whether what is served is valid and every API server that calls us accepts it. Who has
-  /// not looked for as long as an old authority is trusted may serve one that nobody trusts.
+  /// Whether what is served is valid and every API server that calls us accepts it. Who has not
+  /// looked for as long as an old authority is trusted may serve one that nobody trusts.
   public boolean ready() {
     ServingCertificate now = served.get();
     Instant time = clock.instant();

@@ -12,9 +12,13 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Listable;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.Keys;
+import io.nodewright.api.legacy.Conversion;
 import io.nodewright.api.legacy.LegacyConfigMaps;
 import io.nodewright.api.legacy.LegacyKeys;
+import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.LegacyNodeState;
+import io.nodewright.api.node.CordonClaims;
+import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.Absent;
 import io.nodewright.controller.port.Failure;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -66,13 +70,31 @@ final class LegacyState {
     }
   }
 
+  /// Copies the Skyhook's record of an unfinished configMap change to its NodeWright.
+  void adoptConfigUpdates(String name) {
+    String path = LegacyKind.SKYHOOK.targetPath() + "/" + name;
+    context
+        .read(LegacyKind.SKYHOOK.path() + "/" + name)
+        .flatMap(
+            skyhook ->
+                context.read(path).flatMap(target -> Conversion.configUpdates(skyhook, target)))
+        .map(
+            patch ->
+                context
+                    .writes()
+                    .patch(path + "/status", PatchType.JSON_MERGE, patch, NodeWright.class))
+        .ifPresent(context.caches().nodeWrights()::answered);
+  }
+
   synchronized void prune(String name) {
     LegacyNodeState state = new LegacyNodeState(name);
     updateAll(
         client.nodes(),
         node ->
             patchNode(
-                patchNode(node, "/status", state::pruneConditions), "", state::pruneMetadata));
+                patchNode(disownCordon(node, name), "/status", state::pruneConditions),
+                "",
+                state::pruneMetadata));
     for (String label : List.of(Keys.LEGACY_NAME, Keys.LEGACY_NODE_METADATA)) {
       patchConfigMaps(label, name, LegacyConfigMaps::prune);
     }
@@ -94,6 +116,13 @@ final class LegacyState {
                 pod.getMetadata().getNamespace().equals(context.namespace())
                     || pod.getMetadata().getLabels().containsKey(LegacyKeys.of(Keys.PACKAGE)))
         .toList();
+  }
+
+  private Node disownCordon(Node node, String name) {
+    String path = "/api/v1/nodes/" + node.getMetadata().getName();
+    return CordonClaims.beforeRemoving(LegacyKeys.of(Keys.cordon(name)), node)
+        .map(patch -> context.writes().patch(path, PatchType.JSON, patch.json(), Node.class))
+        .orElse(node);
   }
 
   private Node patchNode(Node node, String subresource, Function<Node, Optional<String>> patch) {

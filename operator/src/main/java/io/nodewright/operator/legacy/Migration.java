@@ -5,6 +5,7 @@ import io.nodewright.api.legacy.MigrationHold;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,7 @@ public final class Migration implements AutoCloseable {
   /// Null while it is unknown which legacy objects exist.
   private volatile @Nullable Mirrors mirrors;
 
+  private volatile boolean occupiedNodesKnown;
   private @Nullable MigrationHold unreadable;
   private Instant nextDiscovery = Instant.MIN;
   private int discoveryFailures;
@@ -71,19 +73,17 @@ public final class Migration implements AutoCloseable {
       return false;
     }
     return !current.servesSkyhooks()
-        || (takeover(nodeWright).mayReconcile(nodeWright) && !adopting(current));
+        || (occupiedNodesKnown()
+            && takeover(nodeWright).mayReconcile(nodeWright)
+            && !adopting(current));
   }
 
-  /// Adds the nodes on which the Skyhook's own pods still run to those the engine must leave alone.
-  public SortedMap<String, String> withOccupiedNodes(
-      String nodeWright, SortedMap<String, String> busy) {
+  /// Adds the nodes on which any Skyhook's pods still run to those the engine must leave alone.
+  public SortedMap<String, String> withOccupiedNodes(SortedMap<String, String> busy) {
     SortedMap<String, String> all = new TreeMap<>(busy);
-    context
-        .caches()
-        .nodeWrights()
-        .view(nodeWright)
-        .map(view -> takeoversByUid.get(view.uid()))
-        .ifPresent(takeover -> takeover.occupiedNodes().forEach(node -> all.putIfAbsent(node, "")));
+    for (Takeover takeover : takeoversByUid.values()) {
+      takeover.occupiedNodes().forEach(node -> all.putIfAbsent(node, ""));
+    }
     return all;
   }
 
@@ -102,6 +102,16 @@ public final class Migration implements AutoCloseable {
         .filter(skyhook -> !skyhook.getValue().isEmpty())
         .flatMap(skyhook -> context.caches().nodeWrights().view(skyhook.getKey()).stream())
         .anyMatch(nodeWright -> takeover(nodeWright).adopting());
+  }
+
+  /// Waits once for every takeover, because a Skyhook that is already deleted can have left pods.
+  private boolean occupiedNodesKnown() {
+    if (!occupiedNodesKnown) {
+      List<Takeover> started =
+          context.caches().nodeWrights().views().values().stream().map(this::takeover).toList();
+      occupiedNodesKnown = started.stream().noneMatch(Takeover::adopting);
+    }
+    return occupiedNodesKnown;
   }
 
   private Takeover takeover(NodeWrightView nodeWright) {

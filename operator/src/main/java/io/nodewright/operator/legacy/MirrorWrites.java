@@ -10,6 +10,7 @@ import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.Absent;
 import io.nodewright.api.value.Patches;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -48,6 +49,9 @@ record MirrorWrites(MigrationContext context) {
   void removeFinalizer(LegacyKind kind, ObjectMeta source) {
     List<String> finalizers = new ArrayList<>(Absent.list(source.getFinalizers()));
     if (finalizers.remove(Keys.LEGACY_FINALIZER)) {
+      if (kind == LegacyKind.SKYHOOK) {
+        context.caches().nodeWrights().view(source.getName()).ifPresent(this::adoptBeforeDeletion);
+      }
       String patch =
           Patches.merge(
               source.getUid(),
@@ -57,6 +61,13 @@ record MirrorWrites(MigrationContext context) {
           .writes()
           .patch(kind.path() + "/" + source.getName(), PatchType.JSON_MERGE, patch, JsonNode.class);
     }
+  }
+
+  /// A Skyhook's status and ConfigMaps disappear with it, so they cannot wait for a hold to end.
+  private void adoptBeforeDeletion(NodeWrightView nodeWright) {
+    LegacyState state = new LegacyState(context);
+    state.adoptConfigMaps(nodeWright);
+    state.adoptConfigUpdates(nodeWright.name());
   }
 
   private void create(LegacyKind kind, JsonNode source) {

@@ -100,6 +100,7 @@ final class Takeover implements Runnable {
     try {
       while (phase != Phase.DONE) {
         if (cached().isEmpty()) {
+          setUnfinishedPods(List.of());
           abandoned = true;
           return;
         }
@@ -160,16 +161,18 @@ final class Takeover implements Runnable {
       phase = Phase.DONE;
       return;
     }
+    // Listed first, because other NodeWrights proceed if a write below is denied.
+    setUnfinishedPods(state.packagePods(name).stream().filter(LegacyPods::unfinished).toList());
     state.adoptConfigMaps(nodeWright);
     // Nodes are adopted only once, or the legacy copies would undo a later reset.
     if (!annotations.containsKey(Keys.LEGACY_MIGRATED_AT)) {
+      state.adoptConfigUpdates(name);
       int nodes = state.adoptNodes(name);
       events.progress(
           stamp(Keys.LEGACY_MIGRATED_AT),
           "Adopted",
           "Adopted the Skyhook's state on %d node(s)".formatted(nodes));
     }
-    unfinishedPods = state.packagePods(name).stream().filter(LegacyPods::unfinished).toList();
     if (!unfinishedPods.isEmpty()) {
       events.progress(
           stored,
@@ -202,13 +205,17 @@ final class Takeover implements Runnable {
   }
 
   private void refreshPods() {
-    List<Pod> before = unfinishedPods;
-    unfinishedPods =
-        before.stream()
+    setUnfinishedPods(
+        unfinishedPods.stream()
             .map(pod -> context.client().resource(pod).get())
             .filter(pod -> pod != null && LegacyPods.unfinished(pod))
-            .toList();
-    if (unfinishedPods.size() < before.size()) {
+            .toList());
+  }
+
+  private void setUnfinishedPods(List<Pod> pods) {
+    boolean fewer = pods.size() < unfinishedPods.size();
+    unfinishedPods = pods;
+    if (fewer) {
       context.reconcileAll().run();
     }
   }
