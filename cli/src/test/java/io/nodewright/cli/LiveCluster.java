@@ -5,14 +5,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.process.FolderRemoval;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// A cluster with a running operator and nodes that only pretend to run steps.
 final class LiveCluster implements AutoCloseable {
@@ -77,8 +76,8 @@ final class LiveCluster implements AutoCloseable {
   public void close() {
     operator.close();
     sandbox.close();
-    try (Stream<Path> all = Files.walk(folder)) {
-      all.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
+    try {
+      FolderRemoval.of(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
