@@ -2,12 +2,15 @@ package io.nodewright.sandbox.process;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// Waits for something that can only be asked for.
 public final class Await {
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final Duration STEP = Duration.ofMillis(20);
 
   private Await() {}
 
@@ -19,15 +22,15 @@ public final class Await {
     until(what, bound, PAUSE, holds);
   }
 
-  /// The same with a poll `interval`, for conditions that are expensive to check.
+  /// The same, backing off up to `interval`, for conditions that are expensive to check.
   public static void until(String what, Duration bound, Duration interval, BooleanSupplier holds) {
     Instant end = Instant.now().plus(bound);
-    while (!holds.getAsBoolean()) {
+    for (int attempt = 1; !holds.getAsBoolean(); attempt++) {
       if (Instant.now().isAfter(end)) {
         throw new IllegalStateException(
             "timed out after " + bound.toSeconds() + "s waiting until " + what);
       }
-      pause(interval);
+      pause(Collections.min(List.of(STEP.multipliedBy(attempt), interval)));
     }
   }
 
