@@ -7,11 +7,11 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.process.FolderRemoval;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -173,8 +173,8 @@ final class RealCluster implements AutoCloseable {
   @Override
   public void close() {
     sandbox.close();
-    try (Stream<Path> all = Files.walk(folder)) {
-      all.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
+    try {
+      FolderRemoval.of(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
