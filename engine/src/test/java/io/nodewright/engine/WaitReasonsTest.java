@@ -128,6 +128,19 @@ class WaitReasonsTest {
   }
 
   @Test
+  void aPodWhoseJobIsNotCachedRaisesNoWarning() {
+    fleet
+        .nodeWright(reboot())
+        .settle()
+        .end(
+            "n1",
+            "a",
+            job -> JobFacts.lost(job.key(), job.uid(), pod(Attempt.Phase.PENDING, "", "")));
+    fleet.settle();
+    assertEquals(List.of(), HeldNodes.of(fleet.published("nw")).waits());
+  }
+
+  @Test
   void aLeftoverPodIsReportedDuringRolloutAndDeletion() {
     fleet
         .nodeWright(reboot())

@@ -279,7 +279,9 @@ class InstalledTest {
                   event.getRegarding().getKind(),
                   event.getReason(),
                   event.getAction(),
-                  event.getType()),
+                  event.getType().equals("Warning")
+                      ? "Warning: " + event.getNote()
+                      : event.getType()),
           1,
           Integer::sum);
     }

@@ -35,6 +35,8 @@ record BlockingJob(JobFacts job) {
   /// Whether it is a pod with our labels that no Job of ours owns and nothing is deleting.
   boolean leftover() {
     return job.phase() instanceof JobPhase.Lost
+        // A pod with an owner was seen before its Job, or is about to be garbage collected.
+        && job.uid().isEmpty()
         && job.attempts().stream().noneMatch(Attempt::deleting);
   }
 
