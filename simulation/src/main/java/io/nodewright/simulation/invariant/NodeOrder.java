@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -62,12 +63,12 @@ final class NodeOrder implements Invariant {
       @Nullable NodeWrightStatus old,
       NodeWright after,
       Findings findings) {
-    NodeWrightStatus status = java.util.Objects.requireNonNull(after.getStatus());
+    NodeWrightStatus status = Objects.requireNonNull(after.getStatus());
     String name = after.getMetadata().getName();
     SortedMap<String, Integer> orders = new TreeMap<>(Absent.map(status.nodeOrder()));
     SortedSet<String> members = new TreeSet<>(Absent.map(status.nodePriority()).keySet());
     int offset = status.nodeOrderOffset() == null ? 0 : status.nodeOrderOffset();
-    VersionsSeen versions = VersionsSeen.of(after);
+    VersionsSeen versions = releasing(old, after) ? handed.versions : VersionsSeen.of(after);
     boolean restarts = handed.versions.changedIn(versions);
     handed.versions = versions;
     if (orders.equals(handed.orders) && offset + members.size() == handed.next && !restarts) {
@@ -94,6 +95,15 @@ final class NodeOrder implements Invariant {
               .formatted(name, orders, offset, wanted, next - members.size()));
     }
     handed.take(orders, offset + members.size(), moment.at());
+  }
+
+  /// A deleted NodeWright that is releasing its nodes updates only its conditions. A new version
+  /// starts no rollout then, so the restart is not due until the package list is published.
+  private static boolean releasing(@Nullable NodeWrightStatus old, NodeWright after) {
+    NodeWrightStatus status = Objects.requireNonNull(after.getStatus());
+    return after.isMarkedForDeletion()
+        && old != null
+        && Objects.equals(old.packageList(), status.packageList());
   }
 
   /// The members that were there, pinned anew from 0.

@@ -65,7 +65,7 @@ final class Once implements Invariant {
       Moment moment, String node, Host.Moment what, Host.StageRun run, Findings findings) {
     Run key = new Run(node, run.nodeWrightUid(), run.ref().key(), run.stage().word());
     switch (what) {
-      case CHECKED -> ended.put(key, new Ended(run, podsKnew.getOrDefault(run.pod(), Instant.MIN)));
+      case CHECKED -> finished(key, run);
       case WORKED -> {}
       case BEGAN -> {
         podsKnew.put(run.pod(), jobsKnew.getOrDefault(run.job(), Instant.MIN));
@@ -91,6 +91,15 @@ final class Once implements Invariant {
                   .formatted(run.stage().word(), run.ref(), node, before.at(), before.job()));
         }
       }
+    }
+  }
+
+  private void finished(Run key, Host.StageRun run) {
+    Ended last = ended.put(key, new Ended(run, podsKnew.getOrDefault(run.pod(), Instant.MIN)));
+    if (run.stage() == Stage.CONFIG && last != null && !last.run.config().equals(run.config())) {
+      // A reconfigured host may run post-interrupt once more, even if the last run already had the
+      // new files mounted.
+      ended.remove(new Run(key.node, key.nodeWrightUid, key.ref, Stage.POST_INTERRUPT.word()));
     }
   }
 

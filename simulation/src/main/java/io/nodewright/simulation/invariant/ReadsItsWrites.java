@@ -1,5 +1,7 @@
 package io.nodewright.simulation.invariant;
 
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.node.NodeViews;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
@@ -10,7 +12,9 @@ import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -19,6 +23,7 @@ import java.util.Objects;
 final class ReadsItsWrites implements Invariant {
 
   private final boolean oneProcess;
+  private final NodeViews views = new NodeViews();
   private final Map<String, Write> lastWrites = new HashMap<>();
 
   ReadsItsWrites(Scenario scenario) {
@@ -44,7 +49,13 @@ final class ReadsItsWrites implements Invariant {
             change.after().getMetadata().getAnnotations())) {
       lastWrites.put(
           change.name(),
-          new Write(change.after().getMetadata().getUid(), change.number(), change.who()));
+          new Write(
+              change.after().getMetadata().getUid(),
+              change.number(),
+              change.who(),
+              new ArrayList<>()));
+    } else if (change.after() instanceof Node node && lastWrites.containsKey(change.name())) {
+      lastWrites.get(change.name()).laterVersions.add(node);
     }
   }
 
@@ -65,7 +76,9 @@ final class ReadsItsWrites implements Invariant {
       return;
     }
     findings.checked(id());
-    if (Long.parseLong(seen.resourceVersion()) < last.version) {
+    // The cache keeps an equal view with its old resourceVersion, as when a user undoes the write.
+    if (Long.parseLong(seen.resourceVersion()) < last.version
+        && last.laterVersions.stream().map(views::of).noneMatch(seen::sameAs)) {
       findings.violated(
           id(),
           at,
@@ -79,5 +92,5 @@ final class ReadsItsWrites implements Invariant {
         && (action instanceof UserAction.KillOperator || action instanceof UserAction.TakeOver);
   }
 
-  private record Write(String uid, long version, String who) {}
+  private record Write(String uid, long version, String who, List<Node> laterVersions) {}
 }

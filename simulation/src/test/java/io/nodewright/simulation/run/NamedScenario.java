@@ -19,6 +19,12 @@ enum NamedScenario {
       nodes(3)
           .from(1, new Fault.LostAnswers(0.7))
           .from(1, new Fault.LateWatches("", ofSeconds(30)))),
+  RESET_UNDOES_AN_UNANSWERED_WRITE(
+      nodes(6)
+          .budget(1)
+          .from(1, new Fault.LostAnswers(0.5))
+          .from(1, new Fault.LateWatches("Node", ofSeconds(30)))
+          .every(3, new UserAction.Reset("alpha", ""))),
   NODE_PATCHES_CONFLICT(nodes(2).from(1, new Fault.Conflicts("Node", "", 0.7))),
   NODE_RESET_IS_SEEN_LATE(
       nodes(1)
@@ -91,6 +97,33 @@ enum NamedScenario {
           .at(8, new UserAction.DeleteNodeWright("alpha"))
           .from(9, new Fault.SlowApi(ofSeconds(3)))),
   NODEWRIGHT_DELETED(nodes(2).at(30, new UserAction.DeleteNodeWright("alpha"))),
+  VERSION_CHANGED_DURING_A_BLOCKED_DELETION(
+      nodes(2)
+          .at(25, new UserAction.Taint("n1", true))
+          .at(30, new UserAction.DeleteNodeWright("alpha"))
+          .at(70, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))),
+  VERSION_CHANGED_DURING_AN_UNINSTALL(
+      nodes(3)
+          .budget(2)
+          .at(45, new UserAction.Taint("n2", true))
+          .from(45, new Fault.StepGoesWrong("alpha", "aide", "uninstall", "", 1, Fault.Wrong.HANGS))
+          .at(50, new UserAction.DeleteNodeWright("alpha"))
+          .at(90, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))),
+  PACKAGE_RETURNS_WITH_OTHER_CONFIG_BEFORE_POST_INTERRUPT(
+      nodes(1)
+          .aide(
+              draft ->
+                  draft
+                      .uninstall(false, false)
+                      .configInterrupt("a.conf", "service")
+                      .interrupt("service"))
+          .at(30, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))
+          .from(
+              30,
+              new Fault.StepGoesWrong("alpha", "aide", "post-interrupt", "", 9, Fault.Wrong.HANGS))
+          .at(55, new UserAction.RemovePackage("alpha", "aide"))
+          .at(60, new UserAction.Taint("n0", true))
+          .at(70, new UserAction.AddPackage("alpha", "aide"))),
   CONFIG_EDITED(nodes(2).at(30, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))),
   CONFIG_EDITED_DURING_A_ROLLOUT(
       nodes(3).budget(1).at(13, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))),
