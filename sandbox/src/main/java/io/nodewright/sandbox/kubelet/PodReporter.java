@@ -65,20 +65,16 @@ final class PodReporter {
   }
 
   private void write() {
-    PodStatus status = take();
-    if (status == null) {
-      return;
-    }
-    switch (api.writeStatus(pod, status)) {
-      case DONE -> executor.execute(this::write);
-      case GONE -> {
-        close();
-        executor.execute(this::write);
-      }
-      case TRY_AGAIN -> {
-        keep(status);
-        CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS, executor)
-            .execute(this::write);
+    for (PodStatus status = take(); status != null; status = take()) {
+      switch (api.writeStatus(pod, status)) {
+        case DONE -> {}
+        case GONE -> close();
+        case TRY_AGAIN -> {
+          keep(status);
+          CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS, executor)
+              .execute(this::write);
+          return;
+        }
       }
     }
   }
