@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// What one interrupt has done on this host, in `interrupts/flags/<RID>`: a `.complete` marker for
 /// each command that succeeded, and for a reboot a `.pending` one that holds the id of the boot it
-/// was asked in. A new resource id begins anew; markers of old ones stay.
+/// was asked in. A new resource id begins again; markers of old ones stay.
 ///
 /// @param resourceId RID, one path component
 /// @param type the wire type

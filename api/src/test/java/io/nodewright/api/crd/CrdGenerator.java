@@ -24,7 +24,7 @@ final class CrdGenerator {
   private static final String HEADER =
       """
       # Generated from io.nodewright.api.v1alpha1 and crd-overlay.yaml; do not edit.
-      # To write it anew: mvn test -pl api -Dtest=CrdFilesTest -Dgolden.update
+      # To regenerate: mvn test -pl api -Dtest=CrdFilesTest -Dgolden.update
       """;
 
   private static final YAMLMapper YAML =

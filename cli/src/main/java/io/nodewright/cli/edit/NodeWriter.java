@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Makes a change on nodes, up to ten at once, and tells of each in the order of their names. A
 /// patch names the version that it was worked out from; on a conflict the node is read again and
-/// the change is worked out anew.
+/// the change is worked out again.
 public final class NodeWriter {
 
   private static final int AT_ONCE = 10;

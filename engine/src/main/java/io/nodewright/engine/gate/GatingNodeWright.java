@@ -9,7 +9,7 @@ package io.nodewright.engine.gate;
 /// @param disabled whether it is disabled
 /// @param deleting whether it is being deleted
 /// @param complete whether all of its packages are complete on this node
-/// @param rebooted whether the node was rebooted and has to be worked on anew
+/// @param rebooted whether the node was rebooted and has to be worked on again
 public record GatingNodeWright(
     String name,
     boolean autoTaints,

@@ -129,7 +129,7 @@ public final class InterruptMembers {
   }
 
   /// Whether a Job stands for the package's interrupt: it runs, waits for its result to be
-  /// recorded, or is the mark that it failed for good.
+  /// recorded, or is the mark that it failed permanently.
   private boolean covered(PackageRef ref, Stage stage) {
     return jobs.stream()
         .filter(job -> job.key().stage() == stage && job.covers().contains(ref))

@@ -41,7 +41,7 @@ public final class InterruptResult {
     };
   }
 
-  /// Whether the Job counts as failed for good before it is.
+  /// Whether the Job counts as failed permanently before it is.
   public static boolean neverBack(JobFacts job, Instant now) {
     return job.phase() instanceof JobPhase.Failing(Instant since)
         && !since.plus(NEVER_BACK).isAfter(now);

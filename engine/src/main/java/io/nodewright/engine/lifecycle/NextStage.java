@@ -22,7 +22,7 @@ public sealed interface NextStage {
   /// @param record as it has to be stored before the Job is created
   record Begin(PackageRecord record) implements NextStage {}
 
-  /// The stage's Job failed for good; nothing runs until somebody clears it.
+  /// The stage's Job failed permanently; nothing runs until somebody clears it.
   ///
   /// @param record the stored one
   record TimedOut(PackageRecord record) implements NextStage {}

@@ -57,7 +57,8 @@ public record Membership(
     return new Membership(pickedAt, orderOffset, order, reset);
   }
 
-  /// This membership with ordering restarted at 0: present members are pinned anew by (time, name).
+  /// This membership with ordering restarted at 0: present members are pinned again by (time,
+  /// name).
   public Membership withOrderRestarted() {
     List<Map.Entry<String, Instant>> members = new ArrayList<>(pickedAt.entrySet());
     members.sort(Map.Entry.comparingByValue()); // equal times stay in the order of names

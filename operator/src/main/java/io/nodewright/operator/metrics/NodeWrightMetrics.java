@@ -62,7 +62,7 @@ final class NodeWrightMetrics implements MultiCollector {
       forget();
       return new MetricSnapshots();
     }
-    // Asked for here, for a reconcile may speak of a NodeWright after all was told of its end.
+    // Checked here, because a reconcile may report a NodeWright after its deletion event.
     byName.keySet().removeIf(exists.negate());
     Map<Family, List<Sample>> byFamily = new EnumMap<>(Family.class);
     for (Numbers each : byName.values()) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// V-taint: the runtime-required taint goes only when every NodeWright with `runtimeRequired` that
 /// selects the node, disabled ones aside, is complete there, and is neither paused nor being
-/// deleted; it comes only to a node that is new, or was rebooted and is worked on anew, with its
+/// deleted; it comes only to a node that is new, or was rebooted and is worked on again, with its
 /// mark; and a new node carries nothing else of ours before it.
 final class GateKept implements Invariant {
 

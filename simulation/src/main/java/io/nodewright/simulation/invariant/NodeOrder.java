@@ -136,7 +136,7 @@ final class NodeOrder implements Invariant {
         .ifPresent(handed -> job(moment, job, created, handed, findings));
   }
 
-  /// A reconcile that sees another version of a package counts anew, and its Jobs may be there
+  /// A reconcile that sees another version of a package counts again, and its Jobs may be there
   /// before its status is.
   private boolean restartIsDue(NodeWright nodeWright) {
     Handed handed = byUid.get(nodeWright.getMetadata().getUid());

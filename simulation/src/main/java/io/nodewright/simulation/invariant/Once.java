@@ -171,7 +171,7 @@ final class Once implements Invariant {
   }
 
   /// Whether the package was put on the host since: what follows `apply` and `upgrade` runs after
-  /// each of them. A version that was put there before another one is put there anew.
+  /// each of them. A version that was put there before another one is put there again.
   private boolean putOnHostSince(Instant when, Run key) {
     List<String> first = List.of(Stage.APPLY.word(), Stage.UPGRADE.word());
     return !first.contains(key.stage)

@@ -31,7 +31,7 @@ public final class ScenarioFaults implements FaultPlan {
   private final EventQueue queue;
 
   /// @param queue of the run, which is at its beginning
-  /// @param counts told of faults that the cluster itself does not count
+  /// @param counts records faults that the cluster itself does not count
   public ScenarioFaults(Scenario scenario, EventQueue queue, FaultCounts counts) {
     this.queue = queue;
     this.windows =

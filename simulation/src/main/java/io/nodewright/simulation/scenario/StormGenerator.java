@@ -47,7 +47,7 @@ final class StormGenerator {
   }
 
   /// What a process that stands still had sent arrives after another one has gone on: also the
-  /// deletion of a Job that the other one has made anew.
+  /// deletion of a Job that the other one has made again.
   private void lateLeader() {
     during(new Fault.SlowApi(SLOW));
     during(new Fault.SlowSteps("", Duration.ofSeconds(10)));
@@ -90,7 +90,7 @@ final class StormGenerator {
     }
   }
 
-  /// Stages begin anew while their Pods do not end, and a list of Pods comes back empty, or a Job
+  /// Stages begin again while their Pods do not end, and a list of Pods comes back empty, or a Job
   /// is taken away by hand.
   private void stuckAttempt() {
     during(new Fault.PodsStuck(""));
@@ -115,7 +115,7 @@ final class StormGenerator {
     }
   }
 
-  /// Jobs are deleted by hand, and made anew, while deletions of them are on their way.
+  /// Jobs are deleted by hand, and made again, while deletions of them are on their way.
   private void deletedJobs() {
     during(new Fault.SlowApi(SLOW));
     during(new Fault.LateWatches("Job", LATE));

@@ -23,7 +23,7 @@ public final class Users {
   private final FaultCounts counts;
 
   /// @param machines makes new ones
-  /// @param counts told of each user action
+  /// @param counts records each user action
   public Users(
       Scenario scenario,
       VirtualCluster cluster,
@@ -75,7 +75,7 @@ public final class Users {
     nodes.uncordon();
   }
 
-  /// Lifts once more what can hold a rollout for good and may have come about since.
+  /// Lifts once more what can hold a rollout permanently and may have come about since.
   public void calmAgain() {
     commands.calm();
   }
