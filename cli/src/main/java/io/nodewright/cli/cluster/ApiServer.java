@@ -14,12 +14,16 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Requests to the API server, each as one call. Reads and patches alone: there is no way here to
 /// create, replace or delete.
-public final class ApiServer implements AutoCloseable {
+public final class ApiServer implements Lister, AutoCloseable {
 
   /// The content type of a merge patch.
   private static final String MERGE = "application/merge-patch+json";
@@ -54,7 +58,7 @@ public final class ApiServer implements AutoCloseable {
   private final Duration bound;
   private final Consumer<String> detail;
   private final HttpClient http;
-  private @Nullable KubernetesSerialization typed;
+  private volatile @Nullable KubernetesSerialization typed;
 
   private ApiServer(
       Connection.Found found, Duration bound, Consumer<String> detail, HttpClient http) {
@@ -137,16 +141,31 @@ public final class ApiServer implements AutoCloseable {
 
   /// Reads a text as an object of a kind.
   public <T> T typed(byte[] text, Class<T> kind) {
+    T read = serialization().unmarshal(new String(text, StandardCharsets.UTF_8), kind);
+    if (read == null) {
+      throw ApiFailure.unanswered("the API server returned an empty response");
+    }
+    return read;
+  }
+
+  <T> T convert(JsonNode object, Class<T> kind) {
+    return kind.isInstance(object) ? kind.cast(object) : serialization().convertValue(object, kind);
+  }
+
+  private KubernetesSerialization serialization() {
     KubernetesSerialization known = typed;
     if (known == null) {
       known = new KubernetesSerialization();
       typed = known;
     }
-    T read = known.unmarshal(new String(text, StandardCharsets.UTF_8), kind);
-    if (read == null) {
-      throw ApiFailure.unanswered("the API server returned an empty response");
-    }
-    return read;
+    return known;
+  }
+
+  @Override
+  public <T, V> List<V> list(String path, Class<T> kind, Function<T, Optional<V>> view) {
+    List<V> views = new ArrayList<>();
+    items(path, item -> view.apply(convert(item, kind)).ifPresent(views::add));
+    return views;
   }
 
   /// Reads a list by pages, an item at a time.

@@ -1,8 +1,8 @@
 package io.nodewright.cli.explain;
 
 import io.nodewright.api.legacy.MigrationHold;
-import io.nodewright.cli.cluster.ApiServer;
 import io.nodewright.cli.cluster.Deployed;
+import io.nodewright.cli.cluster.Lister;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -38,7 +38,7 @@ public final class Explanation {
   ///
   /// @param deployed the operator, whose settings count; null when it is not seen
   public static Explanation read(
-      ApiServer api, String namespace, @org.jspecify.annotations.Nullable Deployed deployed) {
+      Lister api, String namespace, @org.jspecify.annotations.Nullable Deployed deployed) {
     String version =
         deployed == null || deployed.version().isEmpty() ? OWN_VERSION : deployed.version();
     return new Explanation(
@@ -57,6 +57,11 @@ public final class Explanation {
   /// @param nodeWright whose verdict it is
   /// @param verdict the engine's
   public record Finding(String nodeWright, Verdict verdict) {}
+
+  /// The cluster as it was read.
+  public FleetSnapshot snapshot() {
+    return seen;
+  }
 
   /// Whether there is such a NodeWright.
   public boolean knowsNodeWright(String name) {

@@ -1,22 +1,23 @@
 package io.nodewright.cli.explain;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.ConfigMapList;
-import io.fabric8.kubernetes.api.model.NodeList;
-import io.fabric8.kubernetes.api.model.PodList;
-import io.fabric8.kubernetes.api.model.batch.v1.JobList;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.job.AttemptViews;
 import io.nodewright.api.job.ConfigMapViews;
 import io.nodewright.api.job.JobViews;
 import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.pod.PodViews;
+import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.resource.PolicyViews;
 import io.nodewright.api.seen.JobsByNode;
 import io.nodewright.api.seen.ViewChange;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.cli.cluster.ApiServer;
-import io.nodewright.cli.cluster.NodeWrights;
+import io.nodewright.cli.cluster.Lister;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.Refused;
@@ -31,31 +32,35 @@ import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.PodsSeen;
 import io.nodewright.engine.snapshot.PolicyView;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import tools.jackson.databind.json.JsonMapper;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// Reads from the API server what an operator sees of a fleet, through the same views.
 final class FleetReading {
 
-  private static final JsonMapper JSON = new JsonMapper();
+  /// Above this many nodes, one request for all pods replaces one request per node.
+  private static final int MAX_POD_LISTS = 200;
 
-  private final ApiServer api;
+  private static final int CONCURRENT_LISTS = 8;
+
+  private final Lister api;
   private final String namespace;
   private final Function<String, EngineSettings> settings;
 
   /// @param namespace of the operator
   /// @param settings given the agent image to assume if the operator's is unknown
-  FleetReading(ApiServer api, String namespace, Function<String, EngineSettings> settings) {
+  FleetReading(Lister api, String namespace, Function<String, EngineSettings> settings) {
     this.api = api;
     this.namespace = namespace;
     this.settings = settings;
@@ -63,7 +68,7 @@ final class FleetReading {
 
   /// All but the pods of nodes that drain, which a decision has to ask for first.
   FleetSnapshot read() {
-    SortedMap<String, NodeWrightView> nodeWrights = new NodeWrights(api).list();
+    SortedMap<String, NodeWrightView> nodeWrights = nodeWrights();
     SortedMap<String, List<JobFacts>> jobs = jobs();
     return new FleetSnapshot(
         settings.apply(latestAgentImage(jobs, nodeWrights)),
@@ -98,15 +103,12 @@ final class FleetReading {
   /// The same with the pods of these nodes. What a budget refused is remembered by the operator
   /// alone; what it wrote of that on the node is taken for it.
   FleetSnapshot withPods(FleetSnapshot seen, SortedSet<String> wanted, Instant now) {
-    SortedMap<String, List<PodView>> onNodes = new TreeMap<>();
+    SortedMap<String, List<PodView>> onNodes = podsOn(wanted);
     SortedMap<String, List<Refused>> refused = new TreeMap<>();
     for (String node : wanted) {
-      List<PodView> pods =
-          pods("/api/v1/pods?fieldSelector=" + ApiServer.encoded("spec.nodeName=" + node));
-      onNodes.put(node, pods);
       NodeView view = seen.nodes().get(node);
       if (view != null) {
-        refused.put(node, refused(view, pods, now));
+        refused.put(node, refused(view, onNodes.getOrDefault(node, List.of()), now));
       }
     }
     return new FleetSnapshot(
@@ -143,67 +145,80 @@ final class FleetReading {
     return refused;
   }
 
+  private SortedMap<String, List<PodView>> podsOn(SortedSet<String> nodes) {
+    Stream<String> paths =
+        nodes.size() > MAX_POD_LISTS
+            ? Stream.of("/api/v1/pods")
+            : nodes.stream()
+                .map(
+                    node ->
+                        "/api/v1/pods?fieldSelector=" + ApiServer.encoded("spec.nodeName=" + node));
+    SortedMap<String, List<PodView>> byNode =
+        paths
+            .gather(Gatherers.mapConcurrent(CONCURRENT_LISTS, this::pods))
+            .flatMap(List::stream)
+            .filter(pod -> nodes.contains(pod.node()))
+            .collect(Collectors.groupingBy(PodView::node, TreeMap::new, Collectors.toList()));
+    nodes.forEach(node -> byNode.putIfAbsent(node, List.of()));
+    return byNode;
+  }
+
+  private SortedMap<String, NodeWrightView> nodeWrights() {
+    return byName(
+        api.list(
+            "/apis/" + Keys.GROUP_VERSION + "/nodewrights",
+            NodeWright.class,
+            each -> Optional.of(NodeWrightViews.of(each))),
+        NodeWrightView::name);
+  }
+
   private SortedMap<String, NodeView> nodes() {
     NodeViews views = new NodeViews();
-    SortedMap<String, NodeView> nodes = new TreeMap<>();
-    api.items(
-        "/api/v1/nodes",
-        NodeList.class,
-        node -> nodes.put(node.getMetadata().getName(), views.of(node)));
-    return nodes;
+    return byName(
+        api.list("/api/v1/nodes", Node.class, node -> Optional.of(views.of(node))), NodeView::name);
   }
 
   private SortedMap<String, PolicyView> policies() {
-    SortedMap<String, PolicyView> policies = new TreeMap<>();
-    api.items(
-        "/apis/" + Keys.GROUP_VERSION + "/deploymentpolicies",
-        each -> {
-          DeploymentPolicy policy =
-              api.typed(
-                  JSON.writeValueAsString(each).getBytes(StandardCharsets.UTF_8),
-                  DeploymentPolicy.class);
-          policies.put(policy.getMetadata().getName(), PolicyViews.of(policy));
-        });
-    return policies;
+    return byName(
+        api.list(
+            "/apis/" + Keys.GROUP_VERSION + "/deploymentpolicies",
+            DeploymentPolicy.class,
+            each -> Optional.of(PolicyViews.of(each))),
+        PolicyView::name);
   }
 
   private SortedMap<String, List<JobFacts>> jobs() {
     JobsByNode joined = new JobsByNode();
-    api.items(
-        ours("/apis/batch/v1/namespaces/" + namespace + "/jobs", Keys.NAME),
-        JobList.class,
-        job ->
-            JobViews.of(job).ifPresent(view -> joined.jobChanged(new ViewChange.Appeared<>(view))));
-    api.items(
-        ours("/api/v1/namespaces/" + namespace + "/pods", Keys.NAME),
-        PodList.class,
-        pod ->
-            AttemptViews.of(pod)
-                .ifPresent(view -> joined.attemptChanged(new ViewChange.Appeared<>(view))));
+    api.list(
+            ours("/apis/batch/v1/namespaces/" + namespace + "/jobs", Keys.NAME),
+            Job.class,
+            JobViews::of)
+        .forEach(view -> joined.jobChanged(new ViewChange.Appeared<>(view)));
+    api.list(
+            ours("/api/v1/namespaces/" + namespace + "/pods", Keys.NAME),
+            Pod.class,
+            AttemptViews::of)
+        .forEach(view -> joined.attemptChanged(new ViewChange.Appeared<>(view)));
     return joined.current();
   }
 
   private SortedMap<String, ConfigMapView> configMaps() {
-    SortedMap<String, ConfigMapView> maps = new TreeMap<>();
-    configMaps(
-        Keys.NAME,
-        map -> ConfigMapViews.ofPackage(map).ifPresent(view -> maps.put(view.name(), view)));
-    return maps;
+    return byName(configMaps(Keys.NAME, ConfigMapViews::ofPackage), ConfigMapView::name);
   }
 
   private SortedMap<String, MetadataView> metadata() {
-    SortedMap<String, MetadataView> maps = new TreeMap<>();
-    configMaps(
-        Keys.NODE_METADATA,
-        map ->
-            ConfigMapViews.ofNode(map)
-                .ifPresent(view -> maps.put(map.getMetadata().getName(), view)));
-    return maps;
+    return byName(configMaps(Keys.NODE_METADATA, ConfigMapViews::ofNode), MetadataView::name);
   }
 
-  private void configMaps(String label, Consumer<ConfigMap> each) {
-    api.items(
-        ours("/api/v1/namespaces/" + namespace + "/configmaps", label), ConfigMapList.class, each);
+  private <V> List<V> configMaps(String label, Function<ConfigMap, Optional<V>> view) {
+    return api.list(
+        ours("/api/v1/namespaces/" + namespace + "/configmaps", label), ConfigMap.class, view);
+  }
+
+  private static <V> SortedMap<String, V> byName(List<V> views, Function<V, String> name) {
+    SortedMap<String, V> byName = new TreeMap<>();
+    views.forEach(view -> byName.put(name.apply(view), view));
+    return byName;
   }
 
   private SortedMap<String, PodsSeen.Guarded> guarded(
@@ -224,10 +239,7 @@ final class FleetReading {
   }
 
   private List<PodView> pods(String path) {
-    PodViews views = new PodViews(namespace);
-    List<PodView> pods = new ArrayList<>();
-    api.items(path, PodList.class, pod -> views.of(pod).ifPresent(pods::add));
-    return pods;
+    return api.list(path, Pod.class, new PodViews(namespace)::of);
   }
 
   private static String ours(String path, String label) {

@@ -3,7 +3,7 @@ package io.nodewright.cli.explain;
 import io.nodewright.engine.status.Verdict;
 
 /// The engine's remedy for a wait, or the plugin command that applies it.
-final class Remedy {
+public final class Remedy {
 
   private static final String PLUGIN = "kubectl nodewright ";
 
@@ -12,7 +12,7 @@ final class Remedy {
   /// The line; empty where nothing has to be released.
   ///
   /// @param several whether it is said of several nodes at once, so that none can be named
-  static String of(String nodeWright, Verdict verdict, boolean several) {
+  public static String of(String nodeWright, Verdict verdict, boolean several) {
     String node = several || verdict.node().isEmpty() ? "<node>" : verdict.node();
     String release = verdict.release();
     return switch (verdict.reason()) {

@@ -132,7 +132,7 @@ public final class Story {
   }
 
   /// As kubectl shows ages: two units at most.
-  static String shown(Duration age) {
+  public static String shown(Duration age) {
     if (age.isNegative() || age.toSeconds() < 1) {
       return "0s";
     }

@@ -2,10 +2,11 @@ package io.nodewright.cli.explain;
 
 import io.nodewright.api.Keys;
 import io.nodewright.cli.cluster.ApiServer;
-import java.util.ArrayList;
+import io.nodewright.cli.cluster.Lister;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /// The events that the operator has recorded.
@@ -25,19 +26,20 @@ public final class ToldEvents {
   /// Those about objects of that name, oldest first.
   ///
   /// @param name of a node or a NodeWright; empty for all
-  public static List<Told> read(ApiServer api, String name) {
+  public static List<Told> read(Lister api, String name) {
     String filter =
         name.isEmpty() ? "" : "?fieldSelector=" + ApiServer.encoded("involvedObject.name=" + name);
-    List<Told> events = new ArrayList<>();
-    api.items(
-        "/api/v1/namespaces/default/events" + filter,
-        event -> {
-          if (event.path("reportingComponent").stringValue("").equals(Keys.REPORTING_CONTROLLER)) {
-            events.add(read(event));
-          }
-        });
-    events.sort(Comparator.comparing(Told::time));
-    return events;
+    return api
+        .list(
+            "/api/v1/namespaces/default/events" + filter,
+            JsonNode.class,
+            event ->
+                event.path("reportingComponent").stringValue("").equals(Keys.REPORTING_CONTROLLER)
+                    ? Optional.of(read(event))
+                    : Optional.<Told>empty())
+        .stream()
+        .sorted(Comparator.comparing(Told::time))
+        .toList();
   }
 
   private static Told read(JsonNode event) {
