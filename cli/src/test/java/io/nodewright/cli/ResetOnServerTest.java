@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.nodewright.api.Keys;
+import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.drain.CordonRelease;
 import io.nodewright.engine.status.PublishedStatus;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +106,44 @@ class ResetOnServerTest {
     assertEquals(0, cluster.run("reset", "ghost", "-y").code());
     assertEquals("", cluster.annotation("ghost1", "cordon_ghost"));
     assertTrue(cluster.read("ghost1").getSpec().getUnschedulable());
+  }
+
+  @Test
+  void theLastNodeWrightCanLiftACordonThatAnEarlierOperatorPlaced() {
+    for (String node : List.of("shared", "claimed")) {
+      cluster.node(node, Map.of("cordon_ghost", "true"));
+      applyAs(
+          "nodewright-operator",
+          new NodeBuilder()
+              .withNewMetadata()
+              .withName(node)
+              .addToAnnotations(Keys.cordon(TUNE), "true")
+              .endMetadata());
+    }
+    applyAs(
+        "repair",
+        new NodeBuilder()
+            .withNewMetadata()
+            .withName("claimed")
+            .endMetadata()
+            .withNewSpec()
+            .withUnschedulable(true)
+            .endSpec());
+
+    Transcript ran = cluster.run("reset", "ghost", "-y");
+
+    assertEquals(0, ran.code(), ran::err);
+    assertTrue(cluster.read("shared").getSpec().getUnschedulable());
+    assertEquals(new CordonRelease.Uncordon(), release("shared"));
+    assertEquals(new CordonRelease.Leave(List.of("field manager repair")), release("claimed"));
+  }
+
+  private void applyAs(String manager, NodeBuilder node) {
+    cluster.client().resource(node.build()).fieldManager(manager).serverSideApply();
+  }
+
+  private CordonRelease release(String node) {
+    return CordonRelease.of(new NodeViews().of(cluster.read(node)).cordon(TUNE));
   }
 
   @Test

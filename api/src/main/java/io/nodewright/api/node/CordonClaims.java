@@ -69,7 +69,8 @@ public final class CordonClaims {
     return Optional.of(new JsonPatch(operations));
   }
 
-  private static List<PatchOperation> disownEarlierOperator(Node node, String annotation) {
+  /// The removals from `managedFields` that [#beforeRemoving] sends.
+  public static List<PatchOperation.Remove> disownEarlierOperator(Node node, String annotation) {
     return disown(
         node,
         entry ->
@@ -77,8 +78,9 @@ public final class CordonClaims {
                 && annotations(entry).containsKey("f:" + annotation));
   }
 
-  private static List<PatchOperation> disown(Node node, Predicate<ManagedFieldsEntry> manager) {
-    List<PatchOperation> operations = new ArrayList<>();
+  private static List<PatchOperation.Remove> disown(
+      Node node, Predicate<ManagedFieldsEntry> manager) {
+    List<PatchOperation.Remove> operations = new ArrayList<>();
     List<ManagedFieldsEntry> entries = Absent.list(node.getMetadata().getManagedFields());
     for (int i = 0; i < entries.size(); i++) {
       if (cordons(entries.get(i)) && manager.test(entries.get(i))) {

@@ -1,12 +1,19 @@
 package io.nodewright.cli.cluster;
 
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.Keys;
+import io.nodewright.api.node.CordonClaims;
+import io.nodewright.api.node.PatchOperation;
 import io.nodewright.cli.console.Failure;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Reads and patches of nodes.
 public final class Nodes {
@@ -86,9 +93,28 @@ public final class Nodes {
     }
   }
 
-  /// Merges a patch into a node.
+  /// Merges a patch into a node. One that removes a cordon annotation must name a resource version.
   public SeenNode merge(String name, JsonNode patch) {
-    return NodeReader.one(api.merge(path(name), patch));
+    JsonNode complete = patch.deepCopy();
+    for (var annotation : patch.at("/metadata/annotations").properties()) {
+      if (annotation.getKey().startsWith(Keys.cordon("")) && annotation.getValue().isNull()) {
+        disownCordon(name, annotation.getKey(), complete.withObject("/metadata"));
+      }
+    }
+    return NodeReader.one(api.merge(path(name), complete));
+  }
+
+  /// Drops an earlier operator's claim on the cordon in the same write as its annotation. The claim
+  /// would otherwise look foreign, and NodeWrights that share the cordon would never lift it.
+  private void disownCordon(String name, String annotation, ObjectNode metadata) {
+    byte[] stored = api.get(path(name));
+    JsonNode node = JsonMapper.shared().readTree(stored);
+    for (PatchOperation.Remove removal :
+        CordonClaims.disownEarlierOperator(api.typed(stored, Node.class), annotation)) {
+      JsonPointer claim = JsonPointer.compile(removal.path());
+      ((ObjectNode) node.at(claim.head())).remove(claim.last().getMatchingProperty());
+      metadata.set("managedFields", node.at("/metadata/managedFields"));
+    }
   }
 
   private static String path(String name) {
