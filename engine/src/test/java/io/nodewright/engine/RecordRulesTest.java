@@ -489,6 +489,18 @@ class RecordRulesTest {
               assertEquals("UNINSTALL_SUPERSEDED", fleet.verdict("n1", "p"));
             }),
         row(
+            "a deletion warns of a version that it cannot uninstall, and the remedy removes it",
+            () -> {
+              TestFleet fleet =
+                  new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
+              fleet.edit("nw", nw(aPackage("p", "2.0.0").uninstall(true, false))).delete("nw");
+              fleet.pass("nw");
+              fleet.pass("nw");
+              assertEquals(1, events(fleet, "UninstallVersionChanged").size());
+              assertEquals("config/complete", fleet.at("n1", "nw", P));
+              assertEquals("none", fleet.nodeWright(enabled(true)).runToTheEnd().at("n1", "nw", P));
+            }),
+        row(
             "L61 LF2 a repaired record lets the deletion go on",
             () -> {
               TestFleet fleet = one().runToTheEnd();

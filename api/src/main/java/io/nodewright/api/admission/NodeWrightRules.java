@@ -48,17 +48,26 @@ public final class NodeWrightRules {
     return review(new NodeWrightWrite(null, created, around));
   }
 
-  /// The answer to this update. An object that is being deleted may always be written, or its
-  /// finalizer could be trapped. So may metadata alone: an object that was stored while nobody
-  /// asked these rules must still be paused.
+  /// The answer to this update. An object that is being deleted need not be valid, or its finalizer
+  /// could be trapped. Metadata alone may always change: an object that was stored without these
+  /// rules must still be paused.
   ///
   /// @param stored the object before the write, with its status
   /// @param updated the object as it would be stored
   public static Review onUpdate(NodeWright stored, NodeWright updated, Surroundings around) {
-    if (updated.getMetadata().getDeletionTimestamp() != null) {
-      return Review.ACCEPTED;
+    NodeWrightWrite write = new NodeWrightWrite(stored, updated, around);
+    if (updated.getMetadata().getDeletionTimestamp() == null) {
+      return review(write);
     }
-    return review(new NodeWrightWrite(stored, updated, around));
+    List<Violation> violations =
+        write.keepsTheSpec() ? List.of() : new DeletionRule().violations(write);
+    return violations.isEmpty()
+        ? Review.ACCEPTED
+        : new Review(prefix(write), violations, List.of());
+  }
+
+  private static String prefix(NodeWrightWrite write) {
+    return "validating NodeWright \"%s\": ".formatted(write.name());
   }
 
   private static Review review(NodeWrightWrite write) {
@@ -69,7 +78,7 @@ public final class NodeWrightRules {
                 .flatMap(rule -> rule.violations(write).stream())
                 .toList();
     return new Review(
-        "validating NodeWright \"%s\": ".formatted(write.name()),
+        prefix(write),
         violations,
         Stream.concat(
                 NodeWrightWarnings.of(write).stream(), SwitchWarnings.of(write.metadata()).stream())

@@ -216,7 +216,31 @@ class NodeWrightRulesTest {
   }
 
   @Test
-  void whatIsBeingDeletedMayAlwaysBeWritten() {
+  void aVersionCannotChangeWhileADeletionMustUninstallIt() {
+    NodeWright installed = nodeWright(at("1.0.0", ENABLED), "foo|1.0.0");
+
+    for (String version : List.of("0.9.0", "2.0.0")) {
+      assertEquals(
+          List.of("VersionChangedDuringDeletion"),
+          duringDeletion(installed, at(version, ENABLED)).violations().stream()
+              .map(Violation::rule)
+              .toList());
+    }
+    assertEquals(Review.ACCEPTED, duringDeletion(installed, at("1.0.0", ENABLED)));
+    assertEquals(Review.ACCEPTED, duringDeletion(installed, "foo: {version: 2.0.0}"));
+    assertEquals(
+        Review.ACCEPTED,
+        duringDeletion(nodeWright(at("2.0.0", ENABLED), "foo|1.0.0"), at("1.0.0", ENABLED)));
+  }
+
+  private static Review duringDeletion(NodeWright stored, String packages) {
+    NodeWright updated = nodeWright(packages);
+    updated.getMetadata().setDeletionTimestamp("2026-11-30T00:00:00Z");
+    return NodeWrightRules.onUpdate(stored, updated, around(RecordedPackages.inStatus(stored)));
+  }
+
+  @Test
+  void whatIsBeingDeletedNeedNotBeValid() {
     NodeWright stored = nodeWright(at("1.0.0", ENABLED), "foo|1.0.0");
     NodeWright updated = nodeWright("bar: {version: '1', dependsOn: {zz: '1'}}");
     updated.getMetadata().setDeletionTimestamp("2026-11-30T00:00:00Z");

@@ -17,6 +17,7 @@ import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.OwnedConfigMaps;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.internal.plan.RequeueAfter;
+import io.nodewright.engine.internal.plan.SupersededUninstall;
 import io.nodewright.engine.internal.plan.TaintWork;
 import io.nodewright.engine.internal.report.StatusActions;
 import io.nodewright.engine.internal.report.StatusReport;
@@ -106,6 +107,7 @@ public final class Reconcile {
     }
     nodeActions.addAll(departures.outOfScope(List.of()));
     if (released) {
+      own.addAll(SupersededUninstall.leftInstalled(scope));
       own.add(new Action.RemoveFinalizer(context.view()));
       return context.view().status();
     }

@@ -1,11 +1,19 @@
 package io.nodewright.engine.internal.plan;
 
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.status.Texts;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// An uninstall that cannot run because the node has a version that is no longer in the spec.
 ///
@@ -21,6 +29,28 @@ public record SupersededUninstall(PackageRecord recorded) {
             .filter(record -> record.ref().name().equals(spec.name()))
             .findFirst()
             .map(SupersededUninstall::new);
+  }
+
+  /// A warning for each package version that a finished deletion could not uninstall.
+  public static List<Action> leftInstalled(Scope scope) {
+    SortedMap<PackageRef, List<String>> left = new TreeMap<>();
+    for (PackageSpec spec : scope.context().packages().values()) {
+      for (NodeContext node : scope.nodes().values()) {
+        of(spec, node.entries())
+            .filter(_ -> spec.uninstallEnabled())
+            .map(other -> other.recorded().ref())
+            .ifPresent(ref -> left.computeIfAbsent(ref, _ -> new ArrayList<>()).add(node.name()));
+      }
+    }
+    List<Action> events = new ArrayList<>();
+    left.forEach(
+        (ref, nodes) -> {
+          String note =
+              "Package [%s] was not uninstalled from %s, because the spec has another version; to remove it, re-create the NodeWright with version %s and uninstall.apply=true"
+                  .formatted(ref.shown(), Texts.some(nodes), ref.version());
+          events.add(scope.context().event(true, "Apply", "UninstallVersionChanged", note));
+        });
+    return events;
   }
 
   /// What it means, for people.
