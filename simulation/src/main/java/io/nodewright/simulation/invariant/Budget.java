@@ -163,7 +163,7 @@ final class Budget implements Invariant {
                             .noneMatch(
                                 job ->
                                     job.unfinished()
-                                        && !(job.phase() instanceof JobPhase.Failing) // LW5
+                                        && !(job.phase() instanceof JobPhase.Failing)
                                         && job.key().node().equals(name)
                                         && job.key().nodeWright().equals(view.name())
                                         && job.key().ref().equals(entry.ref())));

@@ -41,7 +41,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What is stored, as the contract reads it: decoded, and with the time since when it is so.
+/// The stored objects, decoded, with the time of each change.
 public final class ClusterState {
 
   /// How late watches ever are, and a little.
@@ -248,13 +248,11 @@ public final class ClusterState {
     return changed != null && changed.stream().anyMatch(spec.configInterrupts()::containsKey);
   }
 
-  /// LD2.
   static boolean uninstallRequested(NodeWrightView nodeWright, PackageSpec spec) {
     return spec.uninstallEnabled() && (spec.uninstallApply() || nodeWright.deleting());
   }
 
-  /// LD7; a package whose uninstall is asked for and that is recorded counts as not done, for work
-  /// is left.
+  /// A package that still has to be uninstalled counts as not done.
   boolean complete(NodeWrightView nodeWright, Node node) {
     if (!(record(node, nodeWright.name()) instanceof NodeState.Known(var entries))) {
       return false;

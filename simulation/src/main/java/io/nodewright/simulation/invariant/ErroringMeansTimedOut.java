@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /// LX12: a node's status turns `erroring` only when a stage has no retry left: its entry is
 /// erroring, and no unfinished Job works on it, for one that only waits to be counted as failed
-/// (LW5) does not. A drain that has begun may have timed out.
+/// does not. A drain that has begun may have timed out.
 final class ErroringMeansTimedOut implements Invariant {
 
   private static final String ERRORING = "erroring";

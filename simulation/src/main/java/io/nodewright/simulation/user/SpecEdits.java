@@ -211,7 +211,7 @@ final class SpecEdits {
   }
 
   /// Policies that are gone come back, and nothing is uninstalled for good that others need: those
-  /// would wait for ever, as they should (L54).
+  /// would wait for ever, as they should.
   void calm() {
     for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
       Map<String, PackageDefinition> packages = Absent.map(each.getSpec().packages());
