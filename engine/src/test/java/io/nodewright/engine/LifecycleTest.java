@@ -304,10 +304,11 @@ class LifecycleTest {
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(ab(true)).settle();
               assertEquals("none", fleet.at("n1", "nw", "b|1.0.0"));
+              assertEquals("DEPENDENCY_UNINSTALLED", fleet.verdict("n1", "b"));
               assertEquals(
                   "DependencyUninstalled", fleet.condition("nw", "Blocked").orElseThrow().reason());
               assertEquals(
-                  "package b is blocked: dependency a has been uninstalled",
+                  "DependencyUninstalled (package b): dependency a is marked for uninstall. Remedy: cancel the uninstall, or edit dependsOn.",
                   fleet.condition("nw", "Blocked").orElseThrow().message());
             }));
   }

@@ -6,6 +6,7 @@ import static io.nodewright.engine.Row.row;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.drain.DrainSettings;
@@ -226,7 +227,8 @@ class QuietNodeTest {
               Condition blocked = fleet.condition("nw", "Blocked").orElseThrow();
               assertEquals("NonInterruptPodsRunning", blocked.reason());
               assertEquals(
-                  "1 node blocked by non-interrupt pods (n1). Waiting.", blocked.message());
+                  "NonInterruptPodsRunning on n1: waiting for protected pods to finish: default/job. Remedy: wait for them, stop them, or change podNonInterruptLabels.",
+                  blocked.message());
             }),
         row(
             "I18 IE3 the event on the node names the package and its pods, once for each set",
@@ -247,7 +249,7 @@ class QuietNodeTest {
                   fleet.events("NonInterruptPodsRunning"));
             }),
         row(
-            "I19 twelve held nodes are counted and not named",
+            "I19 of twelve held nodes, ten are named",
             () -> {
               TestFleet fleet = new TestFleet();
               IntStream.range(10, 22)
@@ -263,7 +265,7 @@ class QuietNodeTest {
                       .condition("nw", "Blocked")
                       .orElseThrow()
                       .message()
-                      .startsWith("12 nodes blocked by non-interrupt pods (list truncated; see"));
+                      .matches("(NonInterruptPodsRunning on .*\n){10}And 2 more\\."));
             }),
         row(
             "I20 a node outside the batch is listed too, without cordon or event",
@@ -271,9 +273,9 @@ class QuietNodeTest {
               TestFleet fleet = guarded("n1", "n2");
               fleet.pods().add(training("job2").on("n2"));
               fleet.settle();
-              assertEquals(
-                  "2 nodes blocked by non-interrupt pods (n1, n2). Waiting.",
-                  fleet.condition("nw", "Blocked").orElseThrow().message());
+              assertLinesMatch(
+                  Stream.of(".* on n1: .* default/job\\..*", ".* on n2: .* default/job2\\..*"),
+                  fleet.condition("nw", "Blocked").orElseThrow().message().lines());
               assertEquals("schedulable", fleet.cordon("n2"));
             }),
         row(
@@ -421,7 +423,8 @@ class QuietNodeTest {
             () -> {
               TestFleet fleet = refused();
               assertEquals(
-                  "1/2 nodes blocked draining (n1); default/web on n1: " + BUDGET,
+                  "DrainBlocked on n1 since %s: eviction was denied: default/web: %s. Remedy: relax the PodDisruptionBudget, or add a replica."
+                      .formatted(fleet.view("n1").record("nw").drainStartText(), BUDGET),
                   fleet.condition("nw", "DrainBlocked").orElseThrow().message());
               assertEquals("apply", fleet.running("n2", "p"));
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
@@ -474,7 +477,9 @@ class QuietNodeTest {
               fleet.settle();
               Condition blocked = fleet.condition("nw", "DrainBlocked").orElseThrow();
               assertEquals("MultipleCauses", blocked.reason());
-              assertTrue(blocked.message().startsWith("2/2 nodes blocked draining (n1, n2); "));
+              assertLinesMatch(
+                  Stream.of("DrainBlocked on n1 .*", "DrainBlocked on n2 .*"),
+                  blocked.message().lines());
             }));
   }
 

@@ -80,6 +80,7 @@ class WaitReasonsTest {
         .failAttempt("n1", "a")
         .failJob("n1", "a", "BackoffLimitExceeded");
     assertReported(Reason.ROLLOUT_STOPPED, "deployment-policy reset nw");
+    assertEquals(held().message(), fleet.condition("nw", "Stalled").orElseThrow().message());
     assertEquals("ROLLOUT_STOPPED", fleet.verdict("n3", ""));
     fleet.edit("nw", reboot().policy("p").paused()).settle();
     assertEquals("StageFailed", held().reason());

@@ -19,7 +19,7 @@ public final class DrainTexts {
 
   private DrainTexts() {}
 
-  /// The message of `Blocked`/`NonInterruptPodsRunning`, also the note of its event.
+  /// A summary of nodes with protected pods. Kept as public API; conditions render wait reasons.
   ///
   /// @param nodes that protected pods hold, or would hold; not empty
   public static String barrier(SortedSet<String> nodes) {
@@ -38,7 +38,7 @@ public final class DrainTexts {
     return reasons.size() == 1 ? reasons.first() : "MultipleCauses";
   }
 
-  /// The message of `DrainBlocked`, also the note of its event.
+  /// A summary of blocked drains. Kept as public API; conditions render wait reasons.
   ///
   /// @param blockers by node; not empty
   /// @param inScope how many nodes the NodeWright selects

@@ -24,6 +24,7 @@ public record HeldNodes(List<Verdict> waits) {
   public static final String CONDITION = "NodesHeld";
 
   private static final int MAX_CAUSE = 800;
+  private static final int MAX_LINES = 10;
   private static final Pattern LINE =
       Pattern.compile(
           "(\\w+) on (\\S+)(?: \\(package (\\S+)\\))? since (\\S+): (.*?)\\.(?: Remedy: (.*?)\\.)?(?: Also on .*)?");
@@ -91,7 +92,9 @@ public record HeldNodes(List<Verdict> waits) {
   }
 
   /// Sets the condition from a decision's wait reasons, unless no node is held.
-  public void update(Conditions conditions, List<Verdict> verdicts, Instant now) {
+  ///
+  /// @return its message; empty if no node is held
+  public String update(Conditions conditions, List<Verdict> verdicts, Instant now) {
     SortedMap<Reason, List<Verdict>> byReason =
         new TreeMap<>(
             Comparator.comparing(Reason::severity)
@@ -105,9 +108,17 @@ public record HeldNodes(List<Verdict> waits) {
       String others = same.size() > 1 ? " Also on " + (same.size() - 1) + " other node(s)." : "";
       lines.add(describe(dated(same.getFirst(), new Since.At(now))) + others);
     }
+    String message = String.join("\n", lines);
     if (!lines.isEmpty()) {
-      conditions.set(CONDITION, true, byReason.firstKey().word(), String.join("\n", lines));
+      conditions.set(CONDITION, true, byReason.firstKey().word(), message);
     }
+    return message;
+  }
+
+  /// One line for each of the first ten waits, and the number of the rest.
+  public static String list(List<Verdict> waits) {
+    return String.join("\n", waits.stream().limit(MAX_LINES).map(HeldNodes::describe).toList())
+        + (waits.size() > MAX_LINES ? "\nAnd " + (waits.size() - MAX_LINES) + " more." : "");
   }
 
   /// One line with the reason, node, start time, cause and remedy.
@@ -116,10 +127,10 @@ public record HeldNodes(List<Verdict> waits) {
     if (cause.codePointCount(0, cause.length()) > MAX_CAUSE) {
       cause = cause.substring(0, cause.offsetByCodePoints(0, MAX_CAUSE)) + " [truncated]";
     }
-    return "%s on %s%s%s: %s.%s"
+    return "%s%s%s%s: %s.%s"
         .formatted(
             wait.reason().word(),
-            wait.node(),
+            wait.node().isEmpty() ? "" : " on " + wait.node(),
             wait.packageName().isEmpty() ? "" : " (package " + wait.packageName() + ")",
             wait.since() instanceof Since.At(var time)
                 ? " since " + time.truncatedTo(ChronoUnit.SECONDS)

@@ -1,7 +1,7 @@
 package io.nodewright.engine.status;
 
-/// A wait reason: what a node, or a package on it, is doing or waiting for. The `NodesHeld`
-/// condition, its events, the waiting-nodes metric and `explain` all render this value.
+/// A wait reason: what a node, or a package on it, is doing or waiting for. Conditions, their
+/// events, the waiting-nodes metric and `explain` all render this value.
 ///
 /// @param node empty if it applies to a package on all nodes
 /// @param packageName empty if it applies to the whole node
@@ -10,6 +10,11 @@ package io.nodewright.engine.status;
 /// @param release the remedy; empty if none is needed
 public record Verdict(
     String node, String packageName, Reason reason, String message, Since since, String release) {
+
+  /// A wait that follows from the spec, and so applies to all nodes.
+  public static Verdict onAllNodes(String packageName, Reason reason, String cause, String remedy) {
+    return new Verdict("", packageName, reason, cause, new Since.Unknown(), remedy);
+  }
 
   /// The same on another node.
   public Verdict on(String other) {
@@ -74,6 +79,8 @@ public record Verdict(
     UNSUPPORTED_OS("NotLinux", Severity.NONE),
     MIGRATION_HELD("MigrationHeld", Severity.BLOCKED),
     ROLLOUT_STOPPED("RolloutStopped", Severity.HELD),
+    DEPENDENCY_UNINSTALLED("DependencyUninstalled", Severity.BLOCKED),
+    DEPENDENCY_MISSING("DependencyMissing", Severity.BLOCKED),
     POD_PENDING("PodPending", Severity.ROUTINE),
     POD_REJECTED("PodRejected", Severity.BLOCKED),
     POD_STUCK_TERMINATING("PodStuckTerminating", Severity.BLOCKED),

@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.plan;
 
 import io.nodewright.engine.drain.DrainBlocker;
+import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.drain.DrainStep;
 import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.drain.PodRef;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// The wait reason of a node that is not yet cordoned and drained.
-final class DrainWait {
+public final class DrainWait {
 
   private final NodeContext node;
   private final String packageName;
@@ -31,6 +32,22 @@ final class DrainWait {
   /// @param packageName the package that waits for it; empty for the node as a whole
   static Verdict of(NodeContext node, String packageName) {
     return new DrainWait(node, packageName).why(node.drain().step());
+  }
+
+  /// The wait for the node's protected pods, whether or not it has been admitted yet.
+  public static Verdict forProtectedPods(NodeContext node) {
+    return new DrainWait(node, "").why(new QuietStep.Held(node.drain().heldBy()));
+  }
+
+  /// The wait for the blockers recorded on the node, which outlast an operator restart.
+  public static Verdict forRecordedBlockers(NodeContext node) {
+    Since since =
+        DrainStart.read(node.record().drainStartText())
+            .<Since>map(Since.At::new)
+            .orElse(new Since.Unknown());
+    return node.drain().timedOut()
+        ? of(node, "")
+        : new DrainWait(node, "").blocked(since, node.record().drainBlocked());
   }
 
   private Verdict why(QuietStep step) {
@@ -60,18 +77,14 @@ final class DrainWait {
 
   private Verdict why(DrainStep drain) {
     return switch (drain) {
-      case DrainStep.Call call when !call.by().isEmpty() -> denied(call.since(), call.by());
+      case DrainStep.Call call when !call.by().isEmpty() ->
+          blocked(new Since.At(call.since()), call.by());
       case DrainStep.Call call ->
           draining(call.since(), Stream.of(call.evict(), call.delete(), call.awaited()));
-      case DrainStep.Checks checks -> denied(checks.since(), checks.by());
+      case DrainStep.Checks checks -> blocked(new Since.At(checks.since()), checks.by());
       case DrainStep.Awaits awaits -> draining(awaits.since(), Stream.of(awaits.awaited()));
-      case DrainStep.Held(var since, var by) ->
-          verdict(
-              Reason.DRAIN_BLOCKED,
-              "the drain is blocked: " + DrainTexts.blockers(by),
-              new Since.At(since),
-              "remove these pods, or change drainConfig");
-      case DrainStep.Pauses pauses -> denied(pauses.since(), pauses.by());
+      case DrainStep.Held(var since, var by) -> blocked(new Since.At(since), by);
+      case DrainStep.Pauses pauses -> blocked(new Since.At(pauses.since()), pauses.by());
       case DrainStep.TimedOut(var since, var remaining, var by) ->
           verdict(
               Reason.DRAIN_TIMED_OUT,
@@ -96,12 +109,10 @@ final class DrainWait {
     };
   }
 
-  private Verdict denied(Instant since, List<DrainBlocker> by) {
-    return verdict(
-        Reason.DRAIN_BLOCKED,
-        "eviction was denied: " + DrainTexts.blockers(by),
-        new Since.At(since),
-        remedy(by));
+  private Verdict blocked(Since since, List<DrainBlocker> by) {
+    boolean denied = by.stream().anyMatch(each -> each.reason().fromEviction());
+    String cause = denied ? "eviction was denied: " : "the drain is blocked: ";
+    return verdict(Reason.DRAIN_BLOCKED, cause + DrainTexts.blockers(by), since, remedy(by));
   }
 
   private Verdict stuck(PodView pod) {

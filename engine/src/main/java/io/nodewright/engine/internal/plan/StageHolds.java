@@ -114,6 +114,10 @@ final class StageHolds {
           new Since.Unknown(),
           "remove one dependsOn entry of the cycle");
     }
+    Optional<Verdict> broken = DependencyWait.of(context, spec);
+    if (broken.isPresent()) {
+      return verdicts.report(spec, broken.get());
+    }
     List<PackageRef> waiting =
         DependencyGraph.notDone(
             spec,

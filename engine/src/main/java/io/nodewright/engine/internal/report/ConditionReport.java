@@ -6,6 +6,8 @@ import io.nodewright.engine.internal.facts.Deletion.DeletionHold;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.DependencyWait;
+import io.nodewright.engine.internal.plan.DrainWait;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -13,10 +15,13 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.status.Conditions;
+import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Texts;
+import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -26,8 +31,6 @@ import java.util.TreeSet;
 
 /// Derives the NodeWright's conditions from its node plans.
 final class ConditionReport {
-
-  static final String PROTECTED_PODS = "NonInterruptPodsRunning";
 
   private final ReconcileContext context;
   private final Scope scope;
@@ -112,55 +115,26 @@ final class ConditionReport {
   }
 
   private void blocked(Conditions conditions) {
-    List<String> items = new ArrayList<>();
+    List<Verdict> waits = new ArrayList<>();
     for (PackageSpec spec : context.packages().values()) {
-      if (context.uninstalls(spec) || !dependsOnUninstall(spec) || doneEverywhere(spec)) {
-        continue;
-      }
-      for (String dependency : spec.dependsOn().keySet()) {
-        PackageSpec target = context.packages().get(dependency);
-        if (target != null && context.uninstalls(target)) {
-          items.add(
-              "package %s is blocked: dependency %s %s"
-                  .formatted(
-                      spec.name(),
-                      dependency,
-                      recordedAnywhere(target) ? "is being uninstalled" : "has been uninstalled"));
-        }
-      }
+      DependencyWait.of(context, spec)
+          .filter(wait -> wait.reason() == Reason.DEPENDENCY_MISSING || !doneEverywhere(spec))
+          .ifPresent(waits::add);
     }
-    if (!items.isEmpty()) {
-      conditions.set("Blocked", true, "DependencyUninstalled", String.join("; ", items));
-      return;
+    waits.sort(Comparator.comparing(wait -> wait.reason() == Reason.DEPENDENCY_MISSING));
+    if (waits.isEmpty()) {
+      notable.stream()
+          .map(PlannedNode::node)
+          .filter(node -> !node.drain().heldBy().isEmpty())
+          .forEach(node -> waits.add(DrainWait.forProtectedPods(node)));
     }
-    context
-        .graph()
-        .missing()
-        .forEach(
-            (name, absent) ->
-                absent.forEach(
-                    dependency ->
-                        items.add(
-                            "package %s is blocked: dependency %s is not defined"
-                                .formatted(name, dependency))));
-    if (!items.isEmpty()) {
-      conditions.set("Blocked", true, "DependencyMissing", String.join("; ", items));
-      return;
-    }
-    SortedSet<String> held = new TreeSet<>();
-    for (PlannedNode each : notable) {
-      NodeContext node = each.node();
-      if (!node.drain().heldBy().isEmpty()) {
-        held.add(node.name());
-      }
-    }
-    if (!held.isEmpty()) {
-      conditions.set("Blocked", true, PROTECTED_PODS, DrainTexts.barrier(held));
+    if (!waits.isEmpty()) {
+      conditions.set("Blocked", true, waits.getFirst().reason().word(), HeldNodes.list(waits));
     }
   }
 
-  /// Nodes with pods that block a drain, as recorded.
   private void drainBlocked(Conditions conditions) {
+    List<Verdict> waits = new ArrayList<>();
     SortedMap<String, List<DrainBlocker>> blockers = new TreeMap<>();
     for (PlannedNode each : notable) {
       NodeContext node = each.node();
@@ -168,25 +142,12 @@ final class ConditionReport {
       boolean current = each.holds().open() || each.holds().has(Reason.STATE_UNREADABLE);
       if (current && !node.record().drainBlocked().isEmpty()) {
         blockers.put(node.name(), node.record().drainBlocked());
+        waits.add(DrainWait.forRecordedBlockers(node));
       }
     }
-    if (!blockers.isEmpty()) {
-      conditions.set(
-          "DrainBlocked",
-          true,
-          DrainTexts.reason(blockers),
-          DrainTexts.blocked(blockers, scope.representatives().size()));
+    if (!waits.isEmpty()) {
+      conditions.set("DrainBlocked", true, DrainTexts.reason(blockers), HeldNodes.list(waits));
     }
-  }
-
-  private boolean dependsOnUninstall(PackageSpec spec) {
-    for (String dependency : spec.dependsOn().keySet()) {
-      PackageSpec target = context.packages().get(dependency);
-      if (target != null && context.uninstalls(target)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private boolean doneEverywhere(PackageSpec spec) {
@@ -196,11 +157,6 @@ final class ConditionReport {
       }
     }
     return true;
-  }
-
-  private boolean recordedAnywhere(PackageSpec spec) {
-    return scope.representatives().values().stream()
-        .anyMatch(node -> node.entries().containsKey(spec.ref()));
   }
 
   private void skipped(Conditions conditions) {

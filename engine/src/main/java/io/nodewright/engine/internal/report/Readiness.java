@@ -7,9 +7,11 @@ import io.nodewright.engine.internal.plan.ConfigGates;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.RolloutStep;
 import io.nodewright.engine.status.Conditions;
+import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Texts;
-import java.util.List;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
 import java.util.Optional;
 
 /// Decides what tools that wait for a NodeWright are reported: done, in progress or stalled.
@@ -60,33 +62,31 @@ final class Readiness {
   /// Empty while any node can make progress, and for a deliberate hold such as a pause.
   ///
   /// @param stopped the message of `RolloutStopped`; empty if no compartment is stopped
-  Optional<Stall> stall(Status status, ByName<Status> nodes, RolloutStep step, String stopped) {
+  /// @param held the message of `NodesHeld`; empty if no node is held
+  Optional<Stall> stall(
+      Status status, ByName<Status> nodes, RolloutStep step, String stopped, String held) {
     if (status == Status.COMPLETE || context.suspended()) {
       return Optional.empty();
     }
     Optional<String> problem = specProblem();
     if (problem.isPresent()) {
-      return Optional.of(new Stall("InvalidSpec", problem.get()));
+      Verdict wait =
+          Verdict.onAllNodes("", Reason.SPEC_UNUSABLE, problem.get(), "correct the spec");
+      return Optional.of(new Stall(wait.reason().word(), HeldNodes.describe(wait)));
     }
     if (status == Status.IN_PROGRESS
+        || held.isEmpty()
         || gates.delivering()
         || !step.admitted().isEmpty()
         || step.running().stream().anyMatch(node -> nodes.get(node) != Status.ERRORING)) {
       return Optional.empty();
     }
     if (!stopped.isEmpty()) {
-      return Optional.of(new Stall("RolloutStopped", stopped));
+      return Optional.of(new Stall("RolloutStopped", held));
     }
-    if (status != Status.ERRORING) {
-      return Optional.empty();
-    }
-    List<String> failed =
-        nodes.keySet().stream().filter(node -> nodes.get(node) == Status.ERRORING).toList();
-    return Optional.of(
-        new Stall(
-            "NodesFailed",
-            "Failed on %s. For the cause, run `kubectl nodewright explain %s`."
-                .formatted(Texts.some(failed), context.name())));
+    return status == Status.ERRORING
+        ? Optional.of(new Stall("NodesFailed", held))
+        : Optional.empty();
   }
 
   /// The last generation that completed, or 0 to omit the field. kstatus ignores `Stalled` while

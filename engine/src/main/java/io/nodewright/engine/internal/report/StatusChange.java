@@ -64,7 +64,9 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
             condition ->
                 condition.type().equals("DrainBlocked")
                     || (condition.type().equals("Blocked")
-                        && condition.reason().equals(ConditionReport.PROTECTED_PODS)))
+                        && condition
+                            .reason()
+                            .equals(Verdict.Reason.WAITS_FOR_PROTECTED_PODS.word())))
         .filter(condition -> !claims(before).contains(claim(condition)))
         .toList();
   }

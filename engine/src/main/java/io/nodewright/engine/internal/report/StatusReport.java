@@ -103,8 +103,6 @@ public final class StatusReport {
     SortedMap<String, CompartmentStatus> compartments = batches.published(membership, plans);
     PublishedStatus before = context.view().status();
     String stopped = batches.stopped(compartments, plans);
-    Optional<Readiness.Stall> stall =
-        readiness.stall(status, nodes.statuses(), rollout.step(), stopped);
     Conditions conditions =
         new ConditionReport(context, scope, planned.individual())
             .all(
@@ -115,8 +113,10 @@ public final class StatusReport {
                 stopped,
                 new Deletion(scope).hold());
     BudgetMessages.addTo(conditions, rollout.step().holds());
+    String held = HeldNodes.of(before).update(conditions, verdicts, context.now());
+    Optional<Readiness.Stall> stall =
+        readiness.stall(status, nodes.statuses(), rollout.step(), stopped, held);
     readiness.addTo(conditions, stall);
-    HeldNodes.of(before).update(conditions, verdicts, context.now());
     return new PublishedStatus(
         status,
         true,
