@@ -117,15 +117,16 @@ public final class Explanation {
         HeldNodes.of(
             nodeWright(nodeWright).map(NodeWrightView::status).orElse(PublishedStatus.NONE));
     return decision.verdicts().stream()
-        .map(each -> new Finding(nodeWright, completed(each, stored)))
+        .map(each -> new Finding(nodeWright, completed(nodeWright, each, stored)))
         .toList();
   }
 
   /// Adds what only the operator can know: start times, and requests that the API server rejected.
-  private static Verdict completed(Verdict wait, HeldNodes stored) {
+  private Verdict completed(String nodeWright, Verdict wait, HeldNodes stored) {
+    Verdict dated = stored.dated(wait, WaitStart.of(wait, nodeWright, seen));
     boolean configMap = wait.reason() == Reason.WAITS_FOR_CONFIG_MAP;
     if (!configMap && wait.reason() != Reason.STARTING) {
-      return stored.dated(wait, wait.since());
+      return dated;
     }
     return stored
         .find(Reason.NAME_TAKEN)
@@ -136,7 +137,7 @@ public final class Explanation {
                     .find(Reason.REFUSED)
                     .filter(rejected -> rejected.packageName().equals(wait.packageName())))
         .map(rejected -> rejected.on(wait.node()))
-        .orElse(wait);
+        .orElse(dated);
   }
 
   /// The published status of a node for a NodeWright.

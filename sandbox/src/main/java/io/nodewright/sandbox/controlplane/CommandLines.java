@@ -33,6 +33,7 @@ record CommandLines(
           "node-lifecycle-controller",
           "pod-garbage-collector-controller",
           "replicaset-controller",
+          "resourcequota-controller",
           "root-ca-certificate-publisher-controller",
           "serviceaccount-controller",
           "serviceaccount-token-controller",
