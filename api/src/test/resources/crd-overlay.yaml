@@ -13,6 +13,16 @@ version: # merged into the only version of a CRD
       - {name: Complete Nodes, type: string, jsonPath: .status.completeNodes}
       - {name: Packages, type: string, jsonPath: .status.packageList}
       - {name: Policy, type: string, jsonPath: .spec.deploymentPolicy}
+  maintenancepolicies.nodewright.nvidia.com:
+    additionalPrinterColumns:
+      - {name: State, type: string, jsonPath: '.status.conditions[?(@.type=="DisruptionAllowed")].reason'}
+      - {name: Nodes, type: integer, jsonPath: .status.selectedNodes}
+      - {name: Unavailable, type: integer, jsonPath: .status.unavailableNodes}
+      - {name: Max, type: integer, jsonPath: .status.maxUnavailable}
+      - {name: Next Window, type: string, jsonPath: .status.nextWindow}
+      - {name: Slots, type: string, jsonPath: .status.slotSummary}
+      - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
+      - {name: Message, type: string, priority: 1, jsonPath: '.status.conditions[?(@.type=="DisruptionAllowed")].message'}
 
 schema:
   nodewrights.nodewright.nvidia.com:
@@ -457,3 +467,55 @@ schema:
               self.map(c, self.filter(d, d.selector == c.selector).map(d, d.name)).filter(n, n.size() > 1).map(n,
               'compartment "' + n[1] + '" has identical selector to compartment "' + n[0] + '"')[0]
             message: two compartments have identical selectors
+
+  maintenancepolicies.nodewright.nvidia.com:
+    - at: [""]
+      add:
+        description: A MaintenancePolicy limits the disruptive work of all NodeWrights on the nodes that it selects.
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec: {description: The limits. Every field is optional.}
+          status: {description: Slots and holds as recorded by the operator.}
+
+    - at: [spec.nodeSelector]
+      add:
+        x-kubernetes-map-type: atomic
+        properties:
+          matchExpressions:
+            items: {required: [key, operator]}
+
+    # A number that the operator cannot decode would break its watch of every policy.
+    - at: [spec.maxUnavailable, spec.topology.maxDomains]
+      add: {maximum: 1000000}
+
+    - at: [spec.maxUnavailable]
+      add: {minimum: 0}
+
+    - at: [spec.maxUnavailable, spec.soak, "spec.windows[].duration", "spec.windows[].timeZone"]
+      add: {maxLength: 64}
+
+    - at: [spec.topology.key]
+      add: {maxLength: 317}
+
+    - at: ["spec.windows[].schedule"]
+      add: {maxLength: 256}
+
+    - at: [spec.windows, spec.healthChecks]
+      add: {maxItems: 16}
+
+    - at: [spec.healthChecks]
+      add: {x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [name]}
+
+    - at: ["spec.healthChecks[].name"]
+      add: {minLength: 1, maxLength: 63}
+
+    - at: ["spec.healthChecks[].node", "spec.healthChecks[].prometheus.query"]
+      add: {maxLength: 2048}
+
+    - at: [status.conditions]
+      add:
+        x-kubernetes-list-type: map
+        x-kubernetes-list-map-keys: [type]
+        items: {required: [lastTransitionTime, message, reason, status, type]}

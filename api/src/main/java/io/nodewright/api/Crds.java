@@ -9,7 +9,8 @@ import java.util.List;
 /// The CustomResourceDefinitions as they are installed.
 public final class Crds {
 
-  private static final List<String> NAMES = List.of("deploymentpolicies", "nodewrights");
+  private static final List<String> NAMES =
+      List.of("deploymentpolicies", "nodewrights", "maintenancepolicies");
 
   private Crds() {}
 

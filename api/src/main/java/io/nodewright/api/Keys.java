@@ -22,6 +22,17 @@ public final class Keys {
   /// Before every key of the older group.
   public static final String LEGACY_PREFIX = LEGACY_GROUP + "/";
 
+  // On MaintenancePolicies.
+
+  /// Annotation: when the override expires, in RFC 3339.
+  public static final String OVERRIDE_UNTIL = PREFIX + "override-until";
+
+  /// Annotation: why the policy is overridden.
+  public static final String OVERRIDE_REASON = PREFIX + "override-reason";
+
+  /// Annotation: [#TRUE] extends the override to `maxUnavailable` and `topology`.
+  public static final String OVERRIDE_LIMITS = PREFIX + "override-limits";
+
   // On NodeWrights.
 
   /// Annotation: stop here; only [#TRUE] switches it on.

@@ -27,6 +27,7 @@ import java.util.TreeSet;
 /// @param podsWanted nodes whose pods have to be watched from now on
 /// @param told what was told of and still stands, by subject: comes back with the next snapshot, so
 ///   that it is told once; lost at a restart, when it is told once more
+/// @param slotsWanted nodes that are ready to be cordoned once their MaintenancePolicies allow it
 public record Decision(
     String nodeWright,
     List<NodeActions> nodes,
@@ -36,7 +37,22 @@ public record Decision(
     List<String> logs,
     Instant lookAgainAt,
     SortedSet<String> podsWanted,
-    SortedMap<String, String> told) {
+    SortedMap<String, String> told,
+    List<String> slotsWanted) {
+
+  /// A decision that requests no slots.
+  public Decision(
+      String nodeWright,
+      List<NodeActions> nodes,
+      List<Action> own,
+      List<Verdict> verdicts,
+      PublishedStatus status,
+      List<String> logs,
+      Instant lookAgainAt,
+      SortedSet<String> podsWanted,
+      SortedMap<String, String> told) {
+    this(nodeWright, nodes, own, verdicts, status, logs, lookAgainAt, podsWanted, told, List.of());
+  }
 
   /// Copies the lists.
   public Decision {
@@ -44,6 +60,7 @@ public record Decision(
     own = List.copyOf(own);
     verdicts = verdicts instanceof Verdicts made ? made : List.copyOf(verdicts);
     logs = List.copyOf(logs);
+    slotsWanted = List.copyOf(slotsWanted);
     podsWanted =
         podsWanted.isEmpty()
             ? Collections.emptySortedSet()
@@ -74,7 +91,8 @@ public record Decision(
 
   /// This decision with another time of the next look.
   Decision lookingAgainAt(Instant time) {
-    return new Decision(nodeWright, nodes, own, verdicts, status, logs, time, podsWanted, told);
+    return new Decision(
+        nodeWright, nodes, own, verdicts, status, logs, time, podsWanted, told, slotsWanted);
   }
 
   /// Whether there is nothing to do.

@@ -3,13 +3,17 @@ package io.nodewright.engine;
 import io.nodewright.engine.internal.Reconcile;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.AdmissionChecks;
+import io.nodewright.engine.internal.admission.SlotAllocator;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.maintenance.Allocation;
+import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /// A pure function from a cluster snapshot and a time to the actions and status of one NodeWright.
@@ -38,6 +42,18 @@ public final class Engine {
         .orElseGet(() -> reconcile(seen, nodeWright, now, memory));
   }
 
+  /// Decides the slots and status of every MaintenancePolicy.
+  ///
+  /// @param wanted the latest [Decision#slotsWanted] of each NodeWright
+  /// @param health by policy name; a policy without an entry passes its checks
+  public static Allocation allocate(
+      FleetSnapshot seen,
+      Map<String, List<String>> wanted,
+      Map<String, HealthFacts> health,
+      Instant now) {
+    return new SlotAllocator(seen, health, now).run(wanted);
+  }
+
   private Decision reconcile(FleetSnapshot seen, String name, Instant now, PlanMemory memory) {
     NodeWrightView view = seen.nodeWrights().get(name);
     if (view == null) {
@@ -57,7 +73,8 @@ public final class Engine {
             List.of(),
             result.requeueAt(),
             result.podsWanted(),
-            result.emitted());
+            result.emitted(),
+            result.slotsWanted());
     memory.put(decision, result.validity());
     return decision;
   }

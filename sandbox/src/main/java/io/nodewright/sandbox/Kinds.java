@@ -13,7 +13,8 @@ final class Kinds {
   private static final List<String> FILES =
       List.of(
           "crds/nodewrights.nodewright.nvidia.com.yaml",
-          "crds/deploymentpolicies.nodewright.nvidia.com.yaml");
+          "crds/deploymentpolicies.nodewright.nvidia.com.yaml",
+          "crds/maintenancepolicies.nodewright.nvidia.com.yaml");
 
   private static final Duration SERVED_WITHIN = Duration.ofSeconds(20);
 

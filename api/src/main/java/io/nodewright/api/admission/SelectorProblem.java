@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What is wrong with a label selector, as Kubernetes itself would say when it is used: operators,
 /// numbers of values, syntax of keys and values.
-final class SelectorProblem {
+public final class SelectorProblem {
 
   private static final int LONGEST = 63;
   private static final int LONGEST_PREFIX = 253;
@@ -23,7 +23,7 @@ final class SelectorProblem {
   private SelectorProblem() {}
 
   /// The first problem, in words; empty when the selector can be used, as an absent one can.
-  static Optional<String> of(@Nullable LabelSelector selector) {
+  public static Optional<String> of(@Nullable LabelSelector selector) {
     if (selector == null) {
       return Optional.empty();
     }
@@ -74,7 +74,8 @@ final class SelectorProblem {
         .map(value -> place + "\"" + value + "\" is not a label value");
   }
 
-  private static boolean isKey(@Nullable String text) {
+  /// Whether the text is a valid label key.
+  public static boolean isKey(@Nullable String text) {
     String key = Absent.text(text);
     int slash = key.indexOf('/');
     String prefix = slash < 0 ? "" : key.substring(0, slash);

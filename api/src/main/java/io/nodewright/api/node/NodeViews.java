@@ -62,7 +62,10 @@ public final class NodeViews {
         bootId(status),
         records(meta),
         status == null ? new TreeMap<>() : conditions(status),
-        marks(meta));
+        marks(meta),
+        status != null
+            && Absent.list(status.getConditions()).stream()
+                .anyMatch(each -> "Ready".equals(each.getType()) && holds(each)));
   }
 
   private static NodeMarks marks(ObjectMeta meta) {

@@ -8,11 +8,12 @@ import java.time.Instant;
 
 /// Conditions of a NodeWright. A deprecated twin carries the group's prefix; `Transition` exists
 /// only as one.
-final class Conditions {
+public final class Conditions {
 
   private Conditions() {}
 
-  static Condition read(io.fabric8.kubernetes.api.model.Condition stored) {
+  /// Decodes a stored condition.
+  public static Condition read(io.fabric8.kubernetes.api.model.Condition stored) {
     String type = Absent.text(stored.getType());
     boolean prefixed = type.startsWith(Keys.PREFIX);
     String bare = prefixed ? type.substring(Keys.PREFIX.length()) : type;
@@ -26,7 +27,8 @@ final class Conditions {
         Times.parse(stored.getLastTransitionTime()).orElse(Instant.EPOCH));
   }
 
-  static io.fabric8.kubernetes.api.model.Condition write(Condition condition) {
+  /// Encodes a condition for storage.
+  public static io.fabric8.kubernetes.api.model.Condition write(Condition condition) {
     io.fabric8.kubernetes.api.model.Condition stored =
         new io.fabric8.kubernetes.api.model.Condition();
     stored.setType(condition.deprecatedTwin() ? Keys.PREFIX + condition.type() : condition.type());

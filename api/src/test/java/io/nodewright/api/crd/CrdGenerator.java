@@ -5,6 +5,7 @@ import io.fabric8.crdv2.generator.CRDGenerator.CRDOutput;
 import io.nodewright.api.Keys;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -77,7 +78,7 @@ final class CrdGenerator {
   private static SortedMap<String, ObjectNode> generated() {
     Output output = new Output();
     new CRDGenerator()
-        .customResourceClasses(NodeWright.class, DeploymentPolicy.class)
+        .customResourceClasses(NodeWright.class, DeploymentPolicy.class, MaintenancePolicy.class)
         .forCRDVersions("v1")
         .withOutput(output)
         .generate();

@@ -46,6 +46,13 @@ public final class DiagnosticCommand {
           node.isEmpty() ? resource : "kubectl get node " + node + " -o yaml";
       case WAITS_FOR_TAINT -> node.isEmpty() ? resource : "kubectl describe node " + node;
       case MIGRATION_HELD -> PLUGIN + "migrate --check";
+      case MAINTENANCE_SLOT,
+          MAINTENANCE_WINDOW,
+          MAINTENANCE_BUDGET,
+          MAINTENANCE_TOPOLOGY,
+          MAINTENANCE_HEALTH,
+          MAINTENANCE_POLICY_INVALID ->
+          "kubectl get maintenancepolicies -o wide";
       case POLICY_MISSING -> "kubectl get deploymentpolicies";
       default -> resource;
     };

@@ -8,6 +8,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.job.AttemptViews;
 import io.nodewright.api.job.ConfigMapViews;
 import io.nodewright.api.job.JobViews;
+import io.nodewright.api.maintenance.MaintenancePolicies;
 import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.pod.PodViews;
 import io.nodewright.api.resource.NodeWrightViews;
@@ -15,7 +16,9 @@ import io.nodewright.api.resource.PolicyViews;
 import io.nodewright.api.seen.JobsByNode;
 import io.nodewright.api.seen.ViewChange;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.ApiServer;
 import io.nodewright.cli.cluster.Lister;
 import io.nodewright.engine.drain.DrainBlocker;
@@ -23,6 +26,7 @@ import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.Refused;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.EngineSettings;
@@ -81,7 +85,8 @@ final class FleetReading {
         Map.of(),
         new TreeMap<>(),
         new PodsSeen(new TreeMap<>(), guarded(nodeWrights), new TreeMap<>()),
-        new TreeMap<>());
+        new TreeMap<>(),
+        maintenancePolicies());
   }
 
   /// With a wrong agent image every failed Job would look outdated and about to be retried.
@@ -122,7 +127,8 @@ final class FleetReading {
         seen.refusals(),
         seen.busyNodes(),
         new PodsSeen(onNodes, seen.pods().guarded(), refused),
-        seen.told());
+        seen.told(),
+        seen.maintenancePolicies());
   }
 
   private static List<Refused> refused(NodeView node, List<PodView> pods, Instant now) {
@@ -244,5 +250,22 @@ final class FleetReading {
 
   private static String ours(String path, String label) {
     return path + "?labelSelector=" + ApiServer.encoded(label);
+  }
+
+  /// Older installations lack the CRD, and older roles the permission.
+  private SortedMap<String, MaintenancePolicyView> maintenancePolicies() {
+    SortedMap<String, MaintenancePolicyView> policies = new TreeMap<>();
+    try {
+      api.list(
+              "/apis/" + Keys.GROUP_VERSION + "/maintenancepolicies",
+              MaintenancePolicy.class,
+              each -> Optional.of(MaintenancePolicies.view(each)))
+          .forEach(view -> policies.put(view.name(), view));
+    } catch (ApiFailure e) {
+      if (!e.notFound() && !e.forbidden()) {
+        throw e;
+      }
+    }
+    return policies;
   }
 }

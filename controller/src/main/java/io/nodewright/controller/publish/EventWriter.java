@@ -153,7 +153,9 @@ public final class EventWriter {
             .withRegarding(regarding);
     return switch (event.related()) {
       case Action.Subject.Nobody _ -> stored.build();
-      case Action.Subject.OfNode _, Action.Subject.OfNodeWright _ ->
+      case Action.Subject.OfNode _,
+          Action.Subject.OfNodeWright _,
+          Action.Subject.OfMaintenancePolicy _ ->
           stored.withRelated(reference(event.related())).build();
     };
   }
@@ -171,6 +173,13 @@ public final class EventWriter {
           new ObjectReferenceBuilder()
               .withApiVersion(Keys.GROUP_VERSION)
               .withKind("NodeWright")
+              .withName(name)
+              .withUid(uid)
+              .build();
+      case Action.Subject.OfMaintenancePolicy(String name, String uid) ->
+          new ObjectReferenceBuilder()
+              .withApiVersion(Keys.GROUP_VERSION)
+              .withKind("MaintenancePolicy")
               .withName(name)
               .withUid(uid)
               .build();

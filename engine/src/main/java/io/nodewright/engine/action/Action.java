@@ -297,6 +297,9 @@ public sealed interface Action {
     /// A NodeWright.
     record OfNodeWright(String name, String uid) implements Subject {}
 
+    /// A MaintenancePolicy.
+    record OfMaintenancePolicy(String name, String uid) implements Subject {}
+
     /// Nobody: an event without a related object.
     record Nobody() implements Subject {}
   }

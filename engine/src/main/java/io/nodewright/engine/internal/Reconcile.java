@@ -45,6 +45,7 @@ public final class Reconcile {
   private final Departures departures;
   private final List<NodeActions> nodeActions = new ArrayList<>();
   private final List<Action> own = new ArrayList<>();
+  private final List<String> slotsWanted = new ArrayList<>();
   private final Verdicts.Builder verdicts;
 
   /// The parts of a decision.
@@ -56,6 +57,7 @@ public final class Reconcile {
       Instant requeueAt,
       SortedSet<String> podsWanted,
       SortedMap<String, String> emitted,
+      List<String> slotsWanted,
       Validity validity) {}
 
   public Reconcile(ReconcileContext context, PlanCache cache) {
@@ -80,6 +82,7 @@ public final class Reconcile {
 
     Batches batches = planner.admit(checks.apply(scope));
 
+    slotsWanted.addAll(batches.slotsWanted(scope));
     ConfigGates gates = new ConfigGates(context, scope);
     NodePlans plans = planner.plan(batches, gates, verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
@@ -137,6 +140,7 @@ public final class Reconcile {
         validity.requeueAt(now),
         podsWanted,
         emitted,
+        slotsWanted,
         // A held config change is polled relative to each reconcile, so it has no fixed deadline.
         configHeld ? new Validity(context.seen(), now, now) : validity);
   }

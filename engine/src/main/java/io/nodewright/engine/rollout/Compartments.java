@@ -70,7 +70,8 @@ public final class Compartments {
   /// The same by a selection.
   ///
   /// @param scope nodes in scope by name
-  ByName<String> assign(ByName<?> scope, Selection selection, SortedMap<String, String> stays) {
+  public ByName<String> assign(
+      ByName<?> scope, Selection selection, SortedMap<String, String> stays) {
     List<Matching> ranked = new ArrayList<>();
     for (CompartmentSpec spec : named) {
       ranked.add(new Matching(spec, selection.by(spec.selector())));

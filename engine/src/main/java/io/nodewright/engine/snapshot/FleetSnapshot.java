@@ -2,6 +2,7 @@ package io.nodewright.engine.snapshot;
 
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.names.ByName;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 /// @param pods pods that are watched
 /// @param told what each NodeWright's last decision had told of, see
 ///   [Decision][io.nodewright.engine.Decision]
+/// @param maintenancePolicies by name
 public record FleetSnapshot(
     EngineSettings settings,
     SortedMap<String, NodeView> nodes,
@@ -35,7 +37,36 @@ public record FleetSnapshot(
     Map<JobKey, Refusal> refusals,
     SortedMap<String, String> busyNodes,
     PodsSeen pods,
-    SortedMap<String, SortedMap<String, String>> told) {
+    SortedMap<String, SortedMap<String, String>> told,
+    SortedMap<String, MaintenancePolicyView> maintenancePolicies) {
+
+  /// A cluster without MaintenancePolicies.
+  public FleetSnapshot(
+      EngineSettings settings,
+      SortedMap<String, NodeView> nodes,
+      SortedMap<String, NodeWrightView> nodeWrights,
+      SortedMap<String, PolicyView> policies,
+      SortedMap<String, List<JobFacts>> jobs,
+      SortedMap<String, ConfigMapView> configMaps,
+      SortedMap<String, MetadataView> metadata,
+      Map<JobKey, Refusal> refusals,
+      SortedMap<String, String> busyNodes,
+      PodsSeen pods,
+      SortedMap<String, SortedMap<String, String>> told) {
+    this(
+        settings,
+        nodes,
+        nodeWrights,
+        policies,
+        jobs,
+        configMaps,
+        metadata,
+        refusals,
+        busyNodes,
+        pods,
+        told,
+        Collections.emptySortedMap());
+  }
 
   /// Wraps the maps, which must not change afterwards: they are large, and the reader makes them
   /// for one pass.
@@ -49,6 +80,7 @@ public record FleetSnapshot(
     refusals = Collections.unmodifiableMap(refusals);
     busyNodes = Collections.unmodifiableSortedMap(busyNodes);
     told = Collections.unmodifiableSortedMap(told);
+    maintenancePolicies = Collections.unmodifiableSortedMap(maintenancePolicies);
   }
 
   /// A fleet of which no pod is watched and nothing was told.

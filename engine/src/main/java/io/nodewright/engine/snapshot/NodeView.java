@@ -26,6 +26,7 @@ import java.util.TreeSet;
 /// @param records what it carries of each NodeWright, by NodeWright name
 /// @param conditions our node conditions, by NodeWright name
 /// @param marks who owns its cordon, runtime-required taint and autoscaler annotations
+/// @param ready whether its `Ready` condition is true
 public record NodeView(
     String name,
     String uid,
@@ -39,7 +40,40 @@ public record NodeView(
     String bootId,
     SortedMap<String, NodeRecord> records,
     SortedMap<String, NodeConditions> conditions,
-    NodeMarks marks) {
+    NodeMarks marks,
+    boolean ready) {
+
+  /// A node that is Ready.
+  public NodeView(
+      String name,
+      String uid,
+      String resourceVersion,
+      SortedMap<String, String> labels,
+      List<Taint> taints,
+      boolean unschedulable,
+      boolean persistentCordon,
+      boolean untouched,
+      boolean ignored,
+      String bootId,
+      SortedMap<String, NodeRecord> records,
+      SortedMap<String, NodeConditions> conditions,
+      NodeMarks marks) {
+    this(
+        name,
+        uid,
+        resourceVersion,
+        labels,
+        taints,
+        unschedulable,
+        persistentCordon,
+        untouched,
+        ignored,
+        bootId,
+        records,
+        conditions,
+        marks,
+        true);
+  }
 
   /// A node without ownership marks.
   public NodeView(
@@ -158,6 +192,7 @@ public record NodeView(
         && persistentCordon == other.persistentCordon
         && untouched == other.untouched
         && ignored == other.ignored
+        && ready == other.ready
         && bootId.equals(other.bootId)
         && records.equals(other.records)
         && conditions.equals(other.conditions)

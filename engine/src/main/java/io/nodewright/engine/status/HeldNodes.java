@@ -37,6 +37,11 @@ public record HeldNodes(List<Verdict> waits) {
           Reason.POLICY_MISSING,
           Reason.SPEC_UNUSABLE,
           Reason.BUDGET_EXHAUSTED,
+          Reason.MAINTENANCE_WINDOW,
+          Reason.MAINTENANCE_BUDGET,
+          Reason.MAINTENANCE_TOPOLOGY,
+          Reason.MAINTENANCE_HEALTH,
+          Reason.MAINTENANCE_POLICY_INVALID,
           Reason.ROLLOUT_STOPPED);
 
   /// Whether the status has the condition.

@@ -84,7 +84,13 @@ public record Verdict(
     POD_PENDING("PodPending", Severity.ROUTINE),
     POD_REJECTED("PodRejected", Severity.BLOCKED),
     POD_STUCK_TERMINATING("PodStuckTerminating", Severity.BLOCKED),
-    LEFTOVER_POD("LeftoverPod", Severity.BLOCKED);
+    LEFTOVER_POD("LeftoverPod", Severity.BLOCKED),
+    MAINTENANCE_SLOT("MaintenanceSlot", Severity.ROUTINE),
+    MAINTENANCE_WINDOW("MaintenanceWindow", Severity.HELD),
+    MAINTENANCE_BUDGET("MaintenanceBudget", Severity.HELD),
+    MAINTENANCE_TOPOLOGY("MaintenanceTopology", Severity.HELD),
+    MAINTENANCE_HEALTH("MaintenanceHealthCheck", Severity.HELD),
+    MAINTENANCE_POLICY_INVALID("InvalidMaintenancePolicy", Severity.BLOCKED);
 
     private final String word;
     private final Severity severity;

@@ -10,6 +10,7 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The admission checks. To add one, implement [AdmissionCheck] and list it in [#of].
 public final class AdmissionChecks {
@@ -19,19 +20,23 @@ public final class AdmissionChecks {
   /// chooses among the nodes that these leave eligible.
   public static List<AdmissionCheck> of(Scope scope) {
     ReconcileContext context = scope.context();
-    return List.of(
-        AdmissionChecks::stateReadable,
-        AdmissionChecks::runtimeTaintInPlace,
-        AdmissionChecks::rebootHandled,
-        everyNode(notPaused(context)),
-        everyNode(notDisabled(context)),
-        everyNode(deletionMayProceed(scope)),
-        everyNode(specValid(context)),
-        AdmissionChecks::notIgnored,
-        AdmissionChecks::taintsTolerated,
-        AdmissionChecks::namesAvailable,
-        AdmissionChecks::predecessorsComplete,
-        everyNode(policyExists(context)));
+    List<AdmissionCheck> checks =
+        List.of(
+            AdmissionChecks::stateReadable,
+            AdmissionChecks::runtimeTaintInPlace,
+            AdmissionChecks::rebootHandled,
+            everyNode(notPaused(context)),
+            everyNode(notDisabled(context)),
+            everyNode(deletionMayProceed(scope)),
+            everyNode(specValid(context)),
+            AdmissionChecks::notIgnored,
+            AdmissionChecks::taintsTolerated,
+            AdmissionChecks::namesAvailable,
+            AdmissionChecks::predecessorsComplete,
+            everyNode(policyExists(context)));
+    return MaintenanceCheck.applies(context)
+        ? Stream.concat(checks.stream(), Stream.of(new MaintenanceCheck(scope, checks))).toList()
+        : checks;
   }
 
   private static AdmissionCheck everyNode(Admission result) {
@@ -121,7 +126,7 @@ public final class AdmissionChecks {
   }
 
   private static Admission predecessorsComplete(NodeContext node) {
-    return node.order().isPresent()
+    return node.order().isPresent() && !MaintenanceCheck.passesBarrier(node)
         ? new Held(
             Effect.SKIP,
             Reason.WAITS_FOR_ORDER,

@@ -20,6 +20,7 @@ import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -60,7 +61,7 @@ public final class Batches {
         context.heldByPolicy()
             ? RolloutStep.standing(remembered())
             : Rollout.step(
-                remembered(),
+                withoutDisplaced(remembered(), scope, nodes),
                 compartments,
                 nodes,
                 scope.selection(),
@@ -70,6 +71,42 @@ public final class Batches {
     this.picked = nodes.placesOf(step.membership().pickedAt());
     step.holds().forEach((name, hold) -> compartmentHolds.put(name, BudgetMessages.held(hold)));
     step.membership().batches().forEach(this::holdIfStopped);
+  }
+
+  /// A member that a batch skipped for a MaintenancePolicy must join a later one, or its result
+  /// would never count towards a failure threshold.
+  private Membership withoutDisplaced(Membership stored, Scope scope, ByName<RolloutNode> nodes) {
+    if (!MaintenanceCheck.applies(context) || stored.batches().isEmpty()) {
+      return stored;
+    }
+    ByName<String> homes = compartments.assign(nodes, scope.selection(), new TreeMap<>());
+    SortedMap<String, Instant> kept = new TreeMap<>(stored.pickedAt());
+    for (String name : stored.pickedAt().keySet()) {
+      int i = scope.nodes().place(name);
+      if (i >= 0
+          && stored.batches().containsKey(homes.value(i))
+          && stored.batches().values().stream()
+              .noneMatch(batch -> batch.currentBatchNodes().contains(name))
+          && MaintenanceCheck.queued(scope.nodes().value(i), checked.get(i))) {
+        kept.remove(name);
+      }
+    }
+    int dropped = stored.pickedAt().size() - kept.size();
+    return dropped == 0
+        ? stored
+        : new Membership(kept, stored.orderOffset() + dropped, stored.order(), stored.batches());
+  }
+
+  /// The running members that need a MaintenancePolicy's slot.
+  public List<String> slotsWanted(Scope scope) {
+    if (!MaintenanceCheck.applies(context)) {
+      return List.of();
+    }
+    return step.running().stream()
+        .mapToInt(scope.nodes()::place)
+        .filter(i -> MaintenanceCheck.wantsSlot(scope.nodes().value(i), checked.get(i)))
+        .mapToObj(scope.nodes()::name)
+        .toList();
   }
 
   private void holdIfStopped(String compartment, BatchState batch) {

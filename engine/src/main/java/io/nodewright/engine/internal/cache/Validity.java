@@ -28,11 +28,13 @@ public record Validity(FleetSnapshot seen, Instant from, Instant deadline) {
                 var refusals,
                 var busyNodes,
                 var pods,
-                var told)
+                var told,
+                var maintenancePolicies)
         && same(seen.nodeWrights(), nodeWrights)
         && same(seen.nodes(), nodes)
         && same(seen.jobs(), jobs)
         && same(seen.policies(), policies)
+        && same(seen.maintenancePolicies(), maintenancePolicies)
         && same(seen.configMaps(), configMaps)
         && same(seen.metadata(), metadata)
         && seen.settings().equals(settings)

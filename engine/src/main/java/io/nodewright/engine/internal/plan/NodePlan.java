@@ -128,7 +128,9 @@ public record NodePlan(
       work.publish(status);
     }
     boolean done = (status == Status.COMPLETE && complete) || RolloutNodes.leftAlone(node);
-    if (done && !reset && letsGo(node)) {
+    boolean windowClosed =
+        slot.holds().has(Reason.MAINTENANCE_WINDOW) && !node.context().view().paused();
+    if ((done || windowClosed) && !reset && letsGo(node)) {
       CordonEnd.run(node, work);
     }
     if (!reset) {

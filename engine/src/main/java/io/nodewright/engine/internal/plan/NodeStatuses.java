@@ -3,6 +3,7 @@ package io.nodewright.engine.internal.plan;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Holds;
+import io.nodewright.engine.internal.admission.MaintenanceCheck;
 import io.nodewright.engine.internal.admission.Slot;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -37,7 +38,11 @@ final class NodeStatuses {
             holds.has(Reason.WAITS_FOR_ORDER),
             FailedStages.timeOut(node, entries) || node.drain().timedOut(),
             holds.has(Reason.POLICY_MISSING),
-            node.member() && (node.unfinishedJob() || (slot.running() && (anyEntry || draining))))
+            node.member()
+                && (node.unfinishedJob()
+                    || (slot.running()
+                        && (anyEntry || draining)
+                        && !MaintenanceCheck.among(holds))))
         .status();
   }
 

@@ -1,0 +1,142 @@
+package io.nodewright.api.maintenance;
+
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.nodewright.api.admission.SelectorProblem;
+import io.nodewright.api.v1alpha1.MaintenancePolicySpec;
+import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.Durations;
+import io.nodewright.api.value.Selectors;
+import io.nodewright.engine.maintenance.Guardrails;
+import io.nodewright.engine.maintenance.Window;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.LabelSelector;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Decodes a MaintenancePolicy's spec and collects its problems. Admission rejects them; a stored
+/// policy that has any holds its nodes.
+final class SpecDecoder {
+  private static final Pattern LIMIT = Pattern.compile("([0-9]{1,9})|(100|[0-9]{1,2})%");
+
+  private final List<String> problems = new ArrayList<>();
+
+  /// Each problem begins with the path of its field.
+  List<String> problems() {
+    return problems;
+  }
+
+  Guardrails decode(@Nullable MaintenancePolicySpec stored) {
+    MaintenancePolicySpec spec =
+        stored == null ? new MaintenancePolicySpec(null, null, null, null, null, null) : stored;
+    var topology = spec.topology();
+    if (topology != null && !SelectorProblem.isKey(topology.key())) {
+      reject("topology.key", topology.key(), "a label key", "topology.kubernetes.io/zone");
+    }
+    List<Window> windows = new ArrayList<>();
+    var storedWindows = Absent.list(spec.windows());
+    for (int i = 0; i < storedWindows.size(); i++) {
+      window("windows[" + i + "]", storedWindows.get(i)).ifPresent(windows::add);
+    }
+    SortedMap<String, String> expressions = new TreeMap<>();
+    SortedMap<String, String> queries = new TreeMap<>();
+    var checks = Absent.list(spec.healthChecks());
+    for (int i = 0; i < checks.size(); i++) {
+      var check = checks.get(i);
+      String expression = Absent.text(check.node());
+      String query = check.prometheus() == null ? "" : Absent.text(check.prometheus().query());
+      if (expression.isBlank() == query.isBlank()) {
+        problems.add(
+            "spec.healthChecks[%d]: set exactly one of node and prometheus.query".formatted(i));
+      } else if (query.isBlank()) {
+        expressions.put(Absent.text(check.name()), expression);
+      } else {
+        queries.put(Absent.text(check.name()), query);
+      }
+    }
+    return new Guardrails(
+        selector(spec),
+        limit(spec.maxUnavailable()),
+        topology == null ? "" : Absent.text(topology.key()),
+        topology == null ? 1 : Absent.number(topology.maxDomains(), 1),
+        // An incomplete list of windows could end drains that are allowed.
+        windows.size() == storedWindows.size() ? windows : List.of(),
+        soak(Absent.text(spec.soak())),
+        expressions,
+        queries);
+  }
+
+  /// An invalid selector could have meant any node.
+  private LabelSelector selector(MaintenancePolicySpec spec) {
+    Optional<String> problem = SelectorProblem.of(spec.nodeSelector());
+    problem.ifPresent(text -> problems.add("spec.nodeSelector." + text));
+    return problem.isPresent()
+        ? LabelSelector.EVERYTHING
+        : Selectors.parse(spec.nodeSelector()).orElseThrow();
+  }
+
+  private Budget limit(@Nullable IntOrString stored) {
+    if (stored == null || stored.getValue() == null) {
+      return new Budget.Unset();
+    }
+    String text = stored.getValue().toString();
+    Matcher limit = LIMIT.matcher(text);
+    if (!limit.matches()) {
+      reject("maxUnavailable", text, "a node count or a whole percentage up to 100%", "10%");
+      return new Budget.Count(0);
+    }
+    if (limit.group(1) != null) {
+      return new Budget.Count(Integer.parseInt(text));
+    }
+    int percent = Integer.parseInt(limit.group(2));
+    return percent == 0 ? new Budget.Count(0) : new Budget.Percent(percent);
+  }
+
+  private Duration soak(String text) {
+    Optional<Duration> soak = Durations.parse(text).filter(each -> !each.isNegative());
+    if (soak.isEmpty() && !text.isEmpty()) {
+      reject("soak", text, "a duration of 0s or more", "10m");
+    }
+    return soak.orElse(Duration.ZERO);
+  }
+
+  private Optional<Window> window(String path, MaintenancePolicySpec.MaintenanceWindow stored) {
+    Optional<Duration> duration =
+        Durations.parse(Absent.text(stored.duration())).filter(Duration::isPositive);
+    if (duration.isEmpty()) {
+      reject(path + ".duration", stored.duration(), "a positive duration in h, m or s", "6h");
+    }
+    String zone = Absent.text(stored.timeZone()).isEmpty() ? "UTC" : Absent.text(stored.timeZone());
+    boolean known = ZoneId.getAvailableZoneIds().contains(zone);
+    if (!known) {
+      reject(path + ".timeZone", zone, "an IANA time zone", "Europe/Berlin");
+    }
+    try {
+      CronSchedule schedule =
+          new CronSchedule(
+              Absent.text(stored.schedule()), known ? ZoneId.of(zone) : ZoneOffset.UTC);
+      return duration.filter(_ -> known).map(length -> new Window(schedule, length));
+    } catch (RuntimeException e) { // cron-utils throws several types for malformed input
+      reject(
+          path + ".schedule",
+          stored.schedule(),
+          "a five-field cron schedule (" + e.getMessage() + ")",
+          "0 22 * * MON-FRI");
+      return Optional.empty();
+    }
+  }
+
+  private void reject(String path, @Nullable String value, String expected, String example) {
+    problems.add(
+        "spec.%s: \"%s\" is not %s; for example, \"%s\""
+            .formatted(path, Absent.text(value), expected, example));
+  }
+}

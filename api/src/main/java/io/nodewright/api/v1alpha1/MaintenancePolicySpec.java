@@ -1,0 +1,67 @@
+package io.nodewright.api.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// `spec` of a MaintenancePolicy as stored.
+@Stored
+public record MaintenancePolicySpec(
+    @JsonPropertyDescription("Nodes that the policy governs. Unset or empty selects all nodes.")
+        @Nullable LabelSelector nodeSelector,
+    @JsonPropertyDescription(
+            "How many selected nodes may be cordoned, NotReady or holding a slot: a count, or a"
+                + " percentage that is rounded down to at least one node. 0 and 0% allow none.")
+        @Nullable IntOrString maxUnavailable,
+    @JsonPropertyDescription("Limits how many failure domains are disrupted at once.")
+        @Nullable Topology topology,
+    @JsonPropertyDescription("When disruptions may start. Unset or empty means at any time.")
+        @Nullable List<MaintenanceWindow> windows,
+    @JsonPropertyDescription(
+            "How long a returned node must stay healthy before its slot is freed, such as 10m.")
+        @Nullable String soak,
+    @JsonPropertyDescription("Checks that must pass. Each sets either node or prometheus.")
+        @Nullable List<HealthCheck> healthChecks) {
+
+  /// `spec.topology`.
+  @Stored
+  public record Topology(
+      @JsonPropertyDescription(
+              "Node label that names the domain. Nodes without it form one domain.")
+          @Required
+          @Nullable String key,
+      @JsonPropertyDescription("How many domains may have slots at once.") @Default("1") @Min(1)
+          @Nullable Integer maxDomains) {}
+
+  /// An item of `spec.windows`.
+  @Stored
+  public record MaintenanceWindow(
+      @JsonPropertyDescription("When the window opens, as a five-field cron expression.") @Required
+          @Nullable String schedule,
+      @JsonPropertyDescription("Elapsed time for which it stays open, such as 6h.") @Required
+          @Nullable String duration,
+      @JsonPropertyDescription("IANA time zone of the schedule. Unset means UTC.")
+          @Nullable String timeZone) {}
+
+  /// An item of `spec.healthChecks`.
+  @Stored
+  public record HealthCheck(
+      @JsonPropertyDescription("Identifies the check in messages.") @Required @Nullable String name,
+      @JsonPropertyDescription(
+              "CEL expression over the variable node. A returned node keeps its slot until it is true.")
+          @Nullable String node,
+      @JsonPropertyDescription("A query to the Prometheus server in the operator's settings.")
+          @Nullable PrometheusCheck prometheus) {}
+
+  /// `spec.healthChecks[].prometheus`.
+  @Stored
+  public record PrometheusCheck(
+      @JsonPropertyDescription("PromQL instant query. Any result or error holds new nodes.")
+          @Required
+          @Nullable String query) {}
+}

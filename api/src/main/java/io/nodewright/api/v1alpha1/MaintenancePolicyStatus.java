@@ -1,0 +1,37 @@
+package io.nodewright.api.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// `status` of a MaintenancePolicy, written as a whole.
+@Stored
+public record MaintenancePolicyStatus(
+    @JsonPropertyDescription("Nodes that the policy selects.") @Nullable Integer selectedNodes,
+    @JsonPropertyDescription("Selected nodes that are cordoned, NotReady or holding a slot.")
+        @Nullable Integer unavailableNodes,
+    @JsonPropertyDescription("spec.maxUnavailable as a number of nodes.")
+        @Nullable Integer maxUnavailable,
+    @JsonPropertyDescription("When the next window opens. Omitted while one is open.")
+        @Nullable String nextWindow,
+    @JsonPropertyDescription("The first few slots, for display.") @Nullable String slotSummary,
+    @JsonPropertyDescription("Slots by node name.") @Nullable Map<String, SlotStatus> slots,
+    @JsonPropertyDescription(
+            "Sequence number of each NodeWright's latest claim. The lowest is served next.")
+        @Nullable Map<String, Long> turns,
+    @JsonPropertyDescription("Conditions, by type.") @Nullable List<Condition> conditions) {
+
+  /// A value of `status.slots`.
+  @Stored
+  public record SlotStatus(
+      @JsonPropertyDescription("The NodeWright that used the slot last.")
+          @Nullable String nodeWright,
+      @JsonPropertyDescription("Claimed, Working, Revoked, Unhealthy or Soaking.")
+          @Nullable String phase,
+      @JsonPropertyDescription("When the phase began.") @Nullable String since,
+      @JsonPropertyDescription("Whether stages have run, so that the node must prove healthy.")
+          @Nullable Boolean disrupted,
+      @JsonPropertyDescription("Why the node is unhealthy.") @Nullable String message) {}
+}

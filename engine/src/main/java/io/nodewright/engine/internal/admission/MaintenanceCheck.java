@@ -1,0 +1,194 @@
+package io.nodewright.engine.internal.admission;
+
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
+import io.nodewright.engine.rollout.RolloutNode;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Holds a disruption until every MaintenancePolicy that selects the node has stored a slot for it.
+///
+/// Only running batch members request slots, so held nodes normally join a batch and queue there.
+/// While the NodeWright has a node that could proceed, batches skip the held ones instead.
+public final class MaintenanceCheck implements AdmissionCheck {
+  private static final Set<Reason> OBSTACLES =
+      EnumSet.of(
+          Reason.MAINTENANCE_POLICY_INVALID,
+          Reason.MAINTENANCE_WINDOW,
+          Reason.MAINTENANCE_HEALTH,
+          Reason.MAINTENANCE_BUDGET,
+          Reason.MAINTENANCE_TOPOLOGY);
+
+  private final Scope scope;
+  private final List<PolicyLedger> ledgers;
+  private final Admission open;
+  private final List<Admission> results = new ArrayList<>();
+  private boolean othersCanProceed;
+
+  /// @param earlier the checks that take precedence
+  MaintenanceCheck(Scope scope, List<AdmissionCheck> earlier) {
+    this.scope = scope;
+    FleetSnapshot seen = scope.context().seen();
+    ledgers =
+        seen.maintenancePolicies().values().stream()
+            .map(
+                policy ->
+                    new PolicyLedger(
+                        policy,
+                        policy.status().slots(),
+                        policy.status().healthFailure(),
+                        seen,
+                        scope.context().now()))
+            .toList();
+    open =
+        new Admission.Open(
+            ledgers.stream()
+                .map(PolicyLedger::validUntil)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX));
+    for (int i = 0; i < scope.nodes().size(); i++) {
+      NodeContext node = scope.nodes().value(i);
+      Admission result =
+          governed(node, scope.representatives().value(i)) ? evaluate(node) : Admission.OPEN;
+      results.add(result);
+      othersCanProceed = othersCanProceed || (!obstructs(result) && readyToStart(node, earlier));
+    }
+  }
+
+  static boolean applies(ReconcileContext context) {
+    return context.mayInterrupt() && !context.seen().maintenancePolicies().isEmpty();
+  }
+
+  @Override
+  public Admission check(NodeContext node) {
+    Admission result = results.get(scope.nodes().place(node.name()));
+    if (!(result instanceof Held held)) {
+      return result;
+    }
+    Effect effect = othersCanProceed && obstructs(held) ? Effect.SKIP : Effect.DELAY;
+    return new Held(effect, held.reason(), held.cause(), held.remedy(), held.since(), open.until());
+  }
+
+  /// @param alike a node with the same facts, whose derived facts are shared
+  private static boolean governed(NodeContext node, NodeContext alike) {
+    return (node.member() ? alike.drain().needed() : DisruptiveWork.ahead(alike))
+        && !DisruptiveWork.exempt(node.node(), node.context().settings());
+  }
+
+  private Admission evaluate(NodeContext node) {
+    NodeView view = node.node();
+    if ((node.record().cordons() || view.unschedulable()) && begun(node)) {
+      return Admission.OPEN;
+    }
+    Admission result = open;
+    for (PolicyLedger ledger : ledgers) {
+      if (!ledger.selects(view)) {
+        continue;
+      }
+      if (node.record().cordons()) {
+        // Only a closing window stops a drain.
+        if (ledger.windowClosed()) {
+          return ledger.hold(Reason.MAINTENANCE_WINDOW);
+        }
+        continue;
+      }
+      Optional<Reason> obstacle = ledger.obstacle(view);
+      if (obstacle.isPresent()) {
+        return ledger.hold(obstacle.get());
+      }
+      if (node.member() && !ledger.granted(view)) {
+        result = ledger.hold(Reason.MAINTENANCE_SLOT);
+      }
+    }
+    return result;
+  }
+
+  /// The slot remembers a start that the node's state no longer shows, as between two packages.
+  private boolean begun(NodeContext node) {
+    return DisruptiveWork.begun(node)
+        || ledgers.stream()
+            .flatMap(ledger -> ledger.slot(node.name()).stream())
+            .anyMatch(
+                slot ->
+                    slot.phase() == Phase.WORKING
+                        && slot.nodeWright().equals(node.context().name()));
+  }
+
+  private static boolean readyToStart(NodeContext node, List<AdmissionCheck> earlier) {
+    return !node.complete() && idle(node) && Holds.of(node, earlier).open();
+  }
+
+  private static boolean idle(NodeContext node) {
+    return !node.record().cordons()
+        && !node.unfinishedJob()
+        && RolloutNodes.of(node).outcome() == RolloutNode.Outcome.NONE;
+  }
+
+  private static boolean obstructs(Admission result) {
+    return result instanceof Held held && OBSTACLES.contains(held.reason());
+  }
+
+  private static boolean fromPolicy(Held held) {
+    return obstructs(held) || held.reason() == Reason.MAINTENANCE_SLOT;
+  }
+
+  /// Whether a MaintenancePolicy is among the holds.
+  public static boolean among(Holds holds) {
+    return holds.all().stream().anyMatch(MaintenanceCheck::fromPolicy);
+  }
+
+  /// Whether the node waits for a MaintenancePolicy without being disrupted.
+  static boolean queued(NodeContext node, Holds holds) {
+    return among(holds) && idle(node);
+  }
+
+  /// Whether a running batch member needs nothing but its slots to be cordoned.
+  static boolean wantsSlot(NodeContext node, Holds holds) {
+    return !node.record().cordons()
+        && governed(node, node)
+        && holds.all().stream().allMatch(MaintenanceCheck::fromPolicy);
+  }
+
+  /// Whether a node may finish although an earlier NodeWright is incomplete on other nodes. That
+  /// NodeWright may need this node's slot, so waiting for it could deadlock.
+  static boolean passesBarrier(NodeContext node) {
+    ReconcileContext context = node.context();
+    FleetSnapshot seen = context.seen();
+    return node.node().unschedulable()
+        && seen.maintenancePolicies().values().stream()
+            .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
+            .anyMatch(
+                slot ->
+                    node.record().cordons()
+                        || (slot.phase() == Phase.WORKING
+                            && slot.nodeWright().equals(context.name())))
+        && seen.nodeWrights().values().stream()
+            .filter(other -> other.place().compareTo(context.view().place()) < 0)
+            .filter(other -> other.spec().nodeSelector().matches(node.node().labels()))
+            .map(
+                other ->
+                    new NodeContext(new ReconcileContext(seen, other, context.now()), node.node()))
+            .allMatch(MaintenanceCheck::finishedHere);
+  }
+
+  private static boolean finishedHere(NodeContext earlier) {
+    NodeWrightView view = earlier.context().view();
+    return !view.paused()
+        && (view.disabled() || earlier.complete() || RolloutNodes.leftAlone(earlier));
+  }
+}

@@ -1,0 +1,31 @@
+package io.nodewright.engine.maintenance;
+
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.LabelSelector;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+
+/// The decoded spec of a MaintenancePolicy.
+///
+/// @param topologyKey the node label that names a domain; empty for no topology limit
+/// @param windows empty if disruptions may start at any time
+/// @param nodeChecks CEL expressions by check name
+/// @param prometheusChecks PromQL queries by check name
+public record Guardrails(
+    LabelSelector nodeSelector,
+    Budget maxUnavailable,
+    String topologyKey,
+    int maxDomains,
+    List<Window> windows,
+    Duration soak,
+    SortedMap<String, String> nodeChecks,
+    SortedMap<String, String> prometheusChecks) {
+  /// Copies the collections.
+  public Guardrails {
+    windows = List.copyOf(windows);
+    nodeChecks = ByName.copyOf(nodeChecks);
+    prometheusChecks = ByName.copyOf(prometheusChecks);
+  }
+}

@@ -1,0 +1,58 @@
+package io.nodewright.engine.maintenance;
+
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.status.Condition;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The status of a MaintenancePolicy.
+///
+/// @param slots by node name
+/// @param turns for each NodeWright, the sequence number of its latest claim; the lowest goes next
+/// @param unavailable selected nodes that are cordoned, are not Ready or have a slot
+/// @param maxUnavailable the limit as a number of nodes
+/// @param nextWindow [Instant#MAX] unless all windows are closed
+public record MaintenanceStatus(
+    SortedMap<String, MaintenanceSlot> slots,
+    SortedMap<String, Long> turns,
+    int selected,
+    int unavailable,
+    int maxUnavailable,
+    Instant nextWindow,
+    List<Condition> conditions) {
+  /// Keeps the status well below etcd's object size limit.
+  public static final int MAX_SLOTS = 1_000;
+
+  /// Condition: another node may be disrupted.
+  public static final String ALLOWED = "DisruptionAllowed";
+
+  /// Condition: no check holds the policy as a whole.
+  public static final String HEALTHY = "Healthy";
+
+  /// Condition, present only while an override is active.
+  public static final String OVERRIDDEN = "Overridden";
+
+  /// The status of a new policy.
+  public static final MaintenanceStatus NONE =
+      new MaintenanceStatus(new TreeMap<>(), new TreeMap<>(), 0, 0, 0, Instant.MAX, List.of());
+
+  /// Copies the collections.
+  public MaintenanceStatus {
+    slots = ByName.copyOf(slots);
+    turns = ByName.copyOf(turns);
+    conditions = List.copyOf(conditions);
+  }
+
+  /// The condition of that type.
+  public Optional<Condition> condition(String type) {
+    return conditions.stream().filter(each -> each.type().equals(type)).findFirst();
+  }
+
+  /// Why [#HEALTHY] is false; otherwise empty.
+  public String healthFailure() {
+    return condition(HEALTHY).filter(each -> !each.holds()).map(Condition::message).orElse("");
+  }
+}

@@ -1,0 +1,25 @@
+package io.nodewright.engine.maintenance;
+
+import java.time.Instant;
+
+/// Suspends a policy's windows, soak time and health checks until it expires.
+///
+/// @param ignoreLimits whether it also suspends `maxUnavailable` and `topology`
+public record PolicyOverride(Instant until, String reason, boolean ignoreLimits) {
+  /// No override.
+  public static final PolicyOverride NONE = new PolicyOverride(Instant.MIN, "", false);
+
+  /// Whether it has yet to expire.
+  public boolean activeAt(Instant now) {
+    return now.isBefore(until);
+  }
+
+  /// What is suspended, until when and why.
+  public String describe() {
+    return "%swindows, soak and health checks are suspended until %s%s"
+        .formatted(
+            ignoreLimits ? "maxUnavailable, topology, " : "",
+            until,
+            reason.isEmpty() ? "" : ": " + reason);
+  }
+}

@@ -1,0 +1,33 @@
+package io.nodewright.engine.maintenance;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/// A recurring period in which disruptions may start. It includes its start and excludes its end.
+public record Window(Schedule schedule, Duration duration) {
+  /// The start times, as a pure function.
+  @FunctionalInterface
+  public interface Schedule {
+    /// The first start strictly after `time`; [Instant#MAX] if there is none.
+    Instant nextAfter(Instant time);
+  }
+
+  /// Whether any window is open.
+  ///
+  /// @param until if closed, when the next one opens; if open, the earliest time it may close
+  public record State(boolean open, Instant until) {}
+
+  /// The state of a policy's windows. A policy without any is always open.
+  public static State stateOf(List<Window> windows, Instant now) {
+    Instant next = Instant.MAX;
+    for (Window window : windows) {
+      Instant start = window.schedule.nextAfter(now.minus(window.duration));
+      if (!start.isAfter(now)) {
+        return new State(true, start.plus(window.duration));
+      }
+      next = start.isBefore(next) ? start : next;
+    }
+    return new State(windows.isEmpty(), next);
+  }
+}
