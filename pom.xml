@@ -59,6 +59,8 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.8</re2j.version>
+    <jmustache.version>1.16</jmustache.version>
+    <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.18</slf4j.version>
 
     <!-- Arguments of the JVM that runs the tests. -->
@@ -229,6 +231,16 @@
         <groupId>dev.cel</groupId>
         <artifactId>cel</artifactId>
         <version>${cel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.samskivert</groupId>
+        <artifactId>jmustache</artifactId>
+        <version>${jmustache.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

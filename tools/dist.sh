@@ -13,7 +13,7 @@ ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 CLI=$ROOT/cli
 DIST=$ROOT/dist
 # What the class path needs; jlink is told, since jars without a module descriptor do not say.
-MODULES=java.base,java.logging,java.naming,java.net.http,java.xml,jdk.crypto.ec,jdk.unsupported
+MODULES=java.base,java.logging,java.naming,java.net.http,java.xml,jdk.crypto.ec,jdk.httpserver,jdk.unsupported
 
 case $(uname -s) in Linux) os=linux ;; Darwin) os=darwin ;; *) echo "dist: no archive for $(uname -s)" >&2; exit 1 ;; esac
 case $(uname -m) in x86_64) arch=amd64 ;; aarch64 | arm64) arch=arm64 ;; *) echo "dist: no archive for $(uname -m)" >&2; exit 1 ;; esac

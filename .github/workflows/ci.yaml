@@ -28,7 +28,7 @@ jobs:
       - name: Install system packages
         run: |
           apt-get update
-          apt-get install --yes bzip2 ca-certificates curl git iproute2 openssl procps xz-utils
+          apt-get install --yes bzip2 ca-certificates chromium chromium-driver curl git iproute2 openssl procps xz-utils
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:

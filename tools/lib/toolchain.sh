@@ -70,3 +70,17 @@ find_linter() {
     command -v "$1" || provision "$1"
   fi
 }
+
+# Installs Debian's Chromium for the dashboard's tests, or says how to.
+provide_browser() {
+  local packages=(chromium chromium-driver)
+  if command -v "${CHROMIUM:-chromium}" >/dev/null && command -v "${CHROMEDRIVER:-chromedriver}" >/dev/null; then return; fi
+  if ((EUID == 0)) && grep -qsx ID=debian /etc/os-release; then
+    note "installing ${packages[*]} with apt"
+    apt-get -qq update || true # an unrelated repository may be unreachable
+    DEBIAN_FRONTEND=noninteractive apt-get -qq install --no-install-recommends "${packages[@]}" >/dev/null
+  else
+    note "the browser tests will be skipped. To run them on Debian: sudo apt-get install ${packages[*]}"
+    note 'without root, set CHROMIUM and CHROMEDRIVER to the paths of any Chrome or Chromium and its driver'
+  fi
+}

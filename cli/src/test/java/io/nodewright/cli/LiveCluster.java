@@ -56,6 +56,10 @@ final class LiveCluster implements AutoCloseable {
     return sandbox.client();
   }
 
+  Sandbox sandbox() {
+    return sandbox;
+  }
+
   LiveCluster apply(String yaml) {
     sandbox.apply(yaml);
     return this;

@@ -189,6 +189,7 @@ class WordsTest {
             "package rerun",
             "package logs",
             "explain",
+            "dashboard",
             "events",
             "wait",
             "migrate",

@@ -236,6 +236,22 @@ public final class ApiServer implements Lister, AutoCloseable {
     read(await(started(path, feed), "GET " + path), feed, more);
   }
 
+  /// Streams a watch's events, and fails if the server is silent for longer than `silence`.
+  void watch(String path, Duration silence, Runnable connected, Consumer<String> event) {
+    LineFeed feed = new LineFeed(Integer.MAX_VALUE, silence);
+    HttpResponse<AsyncBody> response = await(started(path, feed), "GET " + path);
+    if (response.isSuccessful()) {
+      connected.run();
+    }
+    read(
+        response,
+        feed,
+        line -> {
+          event.accept(line);
+          return true;
+        });
+  }
+
   /// Streams a finite text line by line. The request timeout applies to each pause.
   void text(String path, Predicate<String> more) {
     LineFeed feed = new LineFeed(LOG_LINE, bound);
@@ -286,6 +302,11 @@ public final class ApiServer implements Lister, AutoCloseable {
   /// Encodes a value of a query.
   public static String encoded(String value) {
     return URLEncoder.encode(value, StandardCharsets.UTF_8);
+  }
+
+  /// The name of the kubeconfig context.
+  public String context() {
+    return found.context();
   }
 
   /// The server's address.

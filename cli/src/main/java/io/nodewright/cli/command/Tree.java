@@ -56,6 +56,7 @@ public final class Tree {
     all.put("package", () -> packages(session, words));
     all.put("lifecycle", () -> verbs(session));
     all.put("explain", () -> new CommandLine(new ExplainCommand(session)));
+    all.put("dashboard", () -> new CommandLine(new DashboardCommand(session)));
     all.put("events", () -> new CommandLine(new EventsCommand(session)));
     all.put("history", () -> new CommandLine(new EventsCommand(session)));
     all.put("wait", () -> new CommandLine(new WaitCommand(session)));

@@ -78,6 +78,7 @@ final class Demo implements AutoCloseable {
       sandbox.images().addPackage("nodewright.local/motd:1.0.0", packages.resolve("motd"));
       screen.say("Installing the Helm chart");
       ChartRelease release = ChartRelease.install(sandbox, List.of());
+      DashboardProcess.start(sandbox).ifPresent(address -> screen.say("Dashboard: " + address));
       screen.say("Starting the operator");
       OperatorProcess operator = release.startOperator();
       screen.say("Applying " + MANIFEST + ": three packages, three nodes at a time");

@@ -1,0 +1,95 @@
+package io.nodewright.cli.cluster;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/// Answers repeated lists from watches. The first list of a path starts its watch.
+public final class WatchCache implements AutoCloseable {
+
+  private static final Duration KEEP_UNUSED = Duration.ofSeconds(20);
+
+  private final ApiServer api;
+  private final Map<String, Entry> watches = new ConcurrentHashMap<>();
+  private final AtomicLong revision = new AtomicLong();
+
+  private record Entry(ListWatch<?> watch, Instant used) {}
+
+  public WatchCache(ApiServer api) {
+    this.api = api;
+  }
+
+  /// Increases whenever an object or the state of a connection changes.
+  public long revision() {
+    return revision.get();
+  }
+
+  /// Begins a group of lists.
+  public Read read() {
+    return new Read();
+  }
+
+  /// Lists that return the last known items instead of failing, and record what went wrong.
+  public final class Read implements Lister, AutoCloseable {
+    private final Instant started = Instant.now();
+    private final Map<String, ApiFailure> failures = new ConcurrentSkipListMap<>();
+    private volatile boolean complete = true;
+
+    private Read() {}
+
+    @Override
+    @SuppressWarnings("unchecked") // Lister requires the same view for the same path
+    public <T, V> List<V> list(String path, Class<T> kind, Function<T, Optional<V>> view) {
+      Entry entry =
+          watches.compute(
+              path,
+              (_, old) ->
+                  new Entry(old == null ? start(path, kind, view) : old.watch(), Instant.now()));
+      ListWatch<V> watch = (ListWatch<V>) Objects.requireNonNull(entry).watch();
+      List<V> items = watch.items();
+      watch.failure().ifPresent(failure -> failures.put(path, failure));
+      if (!watch.listed()) {
+        complete = false;
+      }
+      return items;
+    }
+
+    /// Why some results are stale or missing.
+    public List<ApiFailure> failures() {
+      return List.copyOf(failures.values());
+    }
+
+    /// Whether every path so far has been listed at least once.
+    public boolean complete() {
+      return complete;
+    }
+
+    /// Stops the watches that no recent read has used.
+    @Override
+    public void close() {
+      watches.forEach(
+          (path, entry) -> {
+            if (entry.used().isBefore(started.minus(KEEP_UNUSED)) && watches.remove(path, entry)) {
+              entry.watch().close();
+            }
+          });
+    }
+  }
+
+  private <T, V> ListWatch<V> start(String path, Class<T> kind, Function<T, Optional<V>> view) {
+    return new ListWatch<>(
+        api, path, item -> view.apply(api.convert(item, kind)), revision::incrementAndGet);
+  }
+
+  @Override
+  public void close() {
+    watches.values().forEach(entry -> entry.watch().close());
+  }
+}

@@ -1,0 +1,65 @@
+package io.nodewright.cli.dashboard;
+
+import io.nodewright.cli.dashboard.ViewQuery.Link;
+import io.nodewright.engine.status.Verdict;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The nodes of one NodeWright that are held for the same reason.
+///
+/// @param cause that of the first node
+/// @param example that node's name if the others have different messages, otherwise empty
+record Attention(
+    String nodeWright, Verdict.Severity rank, Cause cause, String example, List<Link> nodes) {
+
+  private static final int NAMED = 3;
+
+  /// Everything but routine waits, most severe first.
+  static List<Attention> of(List<Rollout> rollouts, ViewQuery query, Instant now) {
+    List<Attention> all = new ArrayList<>();
+    for (Rollout rollout : rollouts) {
+      Stream.concat(
+              rollout.members().values().stream().flatMap(each -> each.reasons().stream()),
+              rollout.reasons().stream())
+          .filter(each -> each.reason().severity().compareTo(Verdict.Severity.HELD) >= 0)
+          .collect(Collectors.groupingBy(Verdict::reason, TreeMap::new, Collectors.toList()))
+          .values()
+          .forEach(same -> all.add(group(rollout, same, query, now)));
+    }
+    all.sort(Comparator.comparing(Attention::rank).reversed());
+    return all;
+  }
+
+  private static Attention group(
+      Rollout rollout, List<Verdict> same, ViewQuery query, Instant now) {
+    Verdict first = same.getFirst();
+    List<String> names =
+        same.stream().map(Verdict::node).filter(name -> !name.isEmpty()).distinct().toList();
+    List<Link> links = new ArrayList<>();
+    names.stream().limit(NAMED).forEach(name -> links.add(query.toggle("node", name, name)));
+    if (names.size() > NAMED) {
+      links.add(
+          query
+              .withoutFilters()
+              .with("nodewright", rollout.name())
+              .toggle(
+                  "reason",
+                  first.reason().word(),
+                  String.format(Locale.ROOT, "All %,d nodes", names.size())));
+    }
+    boolean alike =
+        names.size() < 2 || same.stream().allMatch(each -> each.message().equals(first.message()));
+    return new Attention(
+        rollout.name(),
+        first.reason().severity(),
+        Cause.of(rollout, first, now),
+        alike ? "" : first.node(),
+        links);
+  }
+}

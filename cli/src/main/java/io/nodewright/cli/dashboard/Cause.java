@@ -1,0 +1,36 @@
+package io.nodewright.cli.dashboard;
+
+import io.nodewright.cli.explain.DiagnosticCommand;
+import io.nodewright.cli.explain.Remedy;
+import io.nodewright.cli.explain.Story;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+
+/// A wait reason as it is shown, with the same remedy and command as `explain`.
+record Cause(
+    String title,
+    String severity,
+    String packageName,
+    String message,
+    String age,
+    String remedy,
+    String command) {
+
+  static Cause of(Rollout rollout, Verdict verdict, Instant now) {
+    boolean quotesStep =
+        verdict.reason() == Verdict.Reason.RETRYING || verdict.reason() == Verdict.Reason.TIMED_OUT;
+    return new Cause(
+        verdict.reason().word(),
+        verdict.reason().severity().name().toLowerCase(Locale.ROOT),
+        verdict.packageName(),
+        quotesStep ? rollout.redaction().apply(verdict.message()) : verdict.message(),
+        verdict.since() instanceof Since.At(var time)
+            ? Story.shown(Duration.between(time, now))
+            : "",
+        Remedy.of(rollout.name(), verdict, false),
+        DiagnosticCommand.of(rollout.name(), verdict));
+  }
+}

@@ -1,0 +1,93 @@
+package io.nodewright.cli.dashboard;
+
+import io.nodewright.cli.cluster.ApiServer;
+import io.nodewright.cli.cluster.Deployed;
+import io.nodewright.cli.cluster.Operators;
+import io.nodewright.cli.cluster.WatchCache;
+import io.nodewright.cli.explain.Explanation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/// The dashboard's connection to the cluster. The engine runs only while a browser is asking.
+public final class Dashboard implements AutoCloseable {
+
+  private static final Duration MIN_AGE = Duration.ofMillis(500);
+
+  /// Wait reasons also change with time alone.
+  private static final Duration MAX_AGE = Duration.ofSeconds(5);
+
+  private final ApiServer api;
+  private final String namespace;
+  private final @Nullable Deployed operator;
+  private final WatchCache cluster;
+  private final WatchCache events;
+  private final ReentrantLock refreshing = new ReentrantLock();
+  private volatile @Nullable Cached cached;
+
+  private record Cached(Fleet fleet, long revision, Instant keepUntil) {}
+
+  public Dashboard(ApiServer api, Operators operators) {
+    this.api = api;
+    this.namespace = operators.namespace();
+    this.operator = operators.deployment().orElse(null);
+    this.cluster = new WatchCache(api);
+    this.events = new WatchCache(api);
+  }
+
+  String page() {
+    return Templates.render("page", Map.of("context", api.context()));
+  }
+
+  String activity(ViewQuery query) {
+    Fleet fleet = fleet();
+    if (!fleet.snapshot().nodes().containsKey(query.node())) {
+      return "";
+    }
+    try (WatchCache.Read read = events.read()) {
+      return Templates.render(
+          "activity", NodeActivity.read(api, namespace, read, fleet, query.node()));
+    }
+  }
+
+  /// The current state. During a refresh, other requests get the previous one without waiting.
+  Fleet fleet() {
+    Cached previous = cached;
+    if (previous != null && refreshing.isLocked()) {
+      return previous.fleet();
+    }
+    refreshing.lock();
+    try {
+      Cached current = cached;
+      if (current == null || stale(current, Instant.now())) {
+        current = refresh();
+        cached = current;
+      }
+      return current.fleet();
+    } finally {
+      refreshing.unlock();
+    }
+  }
+
+  private boolean stale(Cached current, Instant now) {
+    return now.isAfter(current.keepUntil())
+        && (current.revision() != cluster.revision()
+            || now.isAfter(current.keepUntil().plus(MAX_AGE)));
+  }
+
+  private Cached refresh() {
+    long revision = cluster.revision();
+    try (WatchCache.Read read = cluster.read()) {
+      Fleet fleet = Fleet.of(Explanation.read(read, namespace, operator), read, Instant.now());
+      return new Cached(fleet, revision, Instant.now().plus(MIN_AGE));
+    }
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+    events.close();
+  }
+}

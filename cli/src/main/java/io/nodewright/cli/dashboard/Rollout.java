@@ -1,0 +1,109 @@
+package io.nodewright.cli.dashboard;
+
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.rollout.Compartments;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.PolicyView;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Severity;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// One NodeWright and its nodes. Statuses come from the nodes themselves, because the NodeWright's
+/// status omits its per-node maps on large clusters.
+///
+/// @param reasons the wait reasons that apply to the NodeWright as a whole
+record Rollout(
+    NodeWrightView view,
+    SortedMap<String, Member> members,
+    List<Verdict> reasons,
+    Redaction redaction) {
+
+  /// Holds by severity, then what is running, then routine waits.
+  static final Comparator<Verdict> MOST_RELEVANT_FIRST =
+      Comparator.comparing(
+              (Verdict each) -> each.reason().severity(),
+              Comparator.comparing((Severity each) -> each == Severity.ROUTINE)
+                  .thenComparing(Comparator.reverseOrder()))
+          .thenComparing(Verdict::packageName);
+
+  /// A node in this rollout.
+  ///
+  /// @param compartment empty without a DeploymentPolicy
+  /// @param reasons most relevant first
+  record Member(NodeView node, StatusStyle status, String compartment, List<Verdict> reasons) {
+    boolean stuck() {
+      return !reasons.isEmpty()
+          && reasons.getFirst().reason().severity().compareTo(Severity.BLOCKED) >= 0;
+    }
+  }
+
+  static Rollout of(NodeWrightView view, FleetSnapshot snapshot, List<Verdict> verdicts) {
+    Map<String, List<Verdict>> reasons =
+        verdicts.stream()
+            .filter(each -> each.reason() != Verdict.Reason.COMPLETE)
+            .sorted(MOST_RELEVANT_FIRST)
+            .collect(Collectors.groupingBy(Verdict::node));
+    List<NodeView> nodes =
+        snapshot.nodes().values().stream()
+            .filter(NodeView::linux)
+            .filter(
+                node ->
+                    view.spec().nodeSelector().matches(node.labels())
+                        || node.record(view.name()).cordons()
+                        || reasons.containsKey(node.name()))
+            .toList();
+    Map<String, String> compartments = compartments(view, snapshot, nodes);
+    SortedMap<String, Member> members = new TreeMap<>();
+    for (NodeView node : nodes) {
+      Status status = Status.of(node.record(view.name()).statusText()).orElse(Status.UNKNOWN);
+      members.put(
+          node.name(),
+          new Member(
+              node,
+              StatusStyle.of(status),
+              compartments.getOrDefault(node.name(), ""),
+              reasons.getOrDefault(node.name(), List.of())));
+    }
+    return new Rollout(
+        view,
+        members,
+        reasons.getOrDefault("", List.of()),
+        Redaction.of(view.spec().packages().values()));
+  }
+
+  private static Map<String, String> compartments(
+      NodeWrightView view, FleetSnapshot snapshot, List<NodeView> nodes) {
+    PolicyView policy = snapshot.policies().get(view.spec().deploymentPolicy());
+    if (policy == null) {
+      return Map.of();
+    }
+    SortedMap<String, Map<String, String>> labels = new TreeMap<>();
+    nodes.forEach(node -> labels.put(node.name(), node.labels()));
+    SortedMap<String, String> inBatch = new TreeMap<>();
+    view.status()
+        .compartments()
+        .forEach(
+            (name, status) ->
+                status.batch().currentBatchNodes().forEach(node -> inBatch.put(node, name)));
+    return new Compartments(policy.defaults(), policy.compartments()).assign(labels, inBatch);
+  }
+
+  String name() {
+    return view.name();
+  }
+
+  List<PackageRecord> packagesOn(NodeView node) {
+    return node.record(name()).state() instanceof NodeState.Known known
+        ? List.copyOf(known.entries().values())
+        : List.of();
+  }
+}

@@ -1,0 +1,63 @@
+package io.nodewright.cli.dashboard;
+
+import io.nodewright.cli.cluster.ApiServer;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// The URL's query, which holds all the state of a view. An absent parameter is empty.
+record ViewQuery(SortedMap<String, String> parameters) {
+
+  static ViewQuery parse(String raw) {
+    SortedMap<String, String> parameters = new TreeMap<>();
+    for (String pair : raw.split("&", -1)) {
+      String[] parts = pair.split("=", 2);
+      if (parts.length == 2
+          && List.of("nodewright", "status", "reason", "q", "group", "node").contains(parts[0])) {
+        parameters.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8).strip());
+      }
+    }
+    return new ViewQuery(parameters);
+  }
+
+  String get(String name) {
+    return parameters.getOrDefault(name, "");
+  }
+
+  String node() {
+    return get("node");
+  }
+
+  /// Whether the filter is unset or has this value.
+  boolean allows(String name, String value) {
+    return get(name).isEmpty() || get(name).equals(value);
+  }
+
+  ViewQuery with(String name, String value) {
+    SortedMap<String, String> changed = new TreeMap<>(parameters);
+    changed.put(name, value);
+    return new ViewQuery(changed);
+  }
+
+  ViewQuery withoutFilters() {
+    return with("nodewright", "").with("status", "").with("reason", "").with("q", "");
+  }
+
+  /// A link that sets a filter, or clears it if it has this value already.
+  Link toggle(String name, String value, String text) {
+    boolean current = get(name).equals(value);
+    return new Link(text, with(name, current ? "" : value).href(), current);
+  }
+
+  String href() {
+    return parameters.entrySet().stream()
+        .filter(each -> !each.getValue().isEmpty())
+        .map(each -> each.getKey() + "=" + ApiServer.encoded(each.getValue()))
+        .collect(Collectors.joining("&", "?", ""));
+  }
+
+  record Link(String text, String href, boolean current) {}
+}

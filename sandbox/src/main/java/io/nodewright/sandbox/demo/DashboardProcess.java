@@ -1,0 +1,32 @@
+package io.nodewright.sandbox.demo;
+
+import io.nodewright.sandbox.Sandbox;
+import io.nodewright.sandbox.process.LinkedProcesses;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// `kubectl nodewright dashboard` for the demo's cluster. It ends when this JVM does.
+final class DashboardProcess {
+
+  private DashboardProcess() {}
+
+  /// Starts it and returns its address; empty unless `./nodewright` has named a built plugin.
+  static Optional<String> start(Sandbox sandbox) throws IOException {
+    String plugin = System.getProperty("nodewright.plugin");
+    if (plugin == null) {
+      return Optional.empty();
+    }
+    Path log = sandbox.folder().resolve("logs/dashboard.log");
+    Process process =
+        LinkedProcesses.start(
+            new ProcessBuilder(plugin, "dashboard", "--kubeconfig", sandbox.kubeconfig().toString())
+                .redirectError(log.toFile()));
+    String address = process.inputReader(StandardCharsets.UTF_8).readLine();
+    if (address == null) {
+      throw new IOException("the dashboard did not start; see " + log);
+    }
+    return Optional.of(address);
+  }
+}
