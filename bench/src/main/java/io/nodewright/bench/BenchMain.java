@@ -1,5 +1,6 @@
 package io.nodewright.bench;
 
+import io.nodewright.bench.rollout.RolloutBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

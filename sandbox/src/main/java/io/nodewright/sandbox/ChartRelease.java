@@ -109,6 +109,23 @@ public final class ChartRelease {
 
   /// Starts the operator on `classPath`, and returns when the API server can call its webhooks.
   public OperatorProcess startOperator(List<Path> classPath) throws IOException {
+    return start(() -> OperatorProgram.command(classPath));
+  }
+
+  /// Like [#startOperator()], with a complete command line such as an image's entry point.
+  public OperatorProcess startOperatorWith(List<String> command) throws IOException {
+    return start(() -> command);
+  }
+
+  /// The operator container's limit for `cpu`, in cores, or `memory`, in bytes.
+  public double limit(String resource) {
+    var limits = pod.getContainers().getFirst().getResources().getLimits();
+    return Objects.requireNonNull(limits.get(resource), resource)
+        .getNumericalAmount()
+        .doubleValue();
+  }
+
+  private OperatorProcess start(OperatorProcess.Command command) throws IOException {
     Map<String, String> environment = environment();
     environment.put("KUBECONFIG", writeKubeconfig().toString());
     environment.put("WEBHOOK_PORT", "127.0.0.1:" + webhookPort);
@@ -117,7 +134,7 @@ public final class ChartRelease {
       environment.put("METRICS_PORT", OperatorProcess.freeAddress());
     }
     OperatorProcess operator =
-        OperatorProcess.replica(sandbox, "operator", agentImage(), environment, classPath);
+        OperatorProcess.replica(sandbox, "operator", agentImage(), environment, command);
     try {
       Await.until(
           "the operator and its webhooks are ready",

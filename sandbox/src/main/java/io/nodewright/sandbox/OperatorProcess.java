@@ -27,21 +27,24 @@ public final class OperatorProcess implements AutoCloseable {
   private final Path pidFile;
   private final Map<String, String> environment;
   private final OperatorProgram program;
+  private final Command command;
   private Process process;
 
+  /// Evaluated at each start, because an AOT cache may have been created since the last.
+  interface Command {
+    List<String> get() throws IOException;
+  }
+
   private OperatorProcess(
-      Path folder,
-      Path kubeconfig,
-      String name,
-      Map<String, String> environment,
-      List<Path> classPath)
+      Path folder, Path kubeconfig, String name, Map<String, String> environment, Command command)
       throws IOException {
     this.folder = folder;
     this.kubeconfig = kubeconfig;
     this.log = folder.resolve("logs").resolve(name + ".log");
     this.pidFile = folder.resolve("pids").resolve(name);
     this.environment = environment;
-    this.program = new OperatorProgram(folder, environment, classPath);
+    this.program = new OperatorProgram(folder, environment);
+    this.command = command;
     this.process = launch();
   }
 
@@ -62,7 +65,12 @@ public final class OperatorProcess implements AutoCloseable {
   public static OperatorProcess replica(
       Sandbox sandbox, String name, String agentImage, Map<String, String> settings)
       throws IOException {
-    return replica(sandbox, name, agentImage, settings, OperatorProgram.currentBuild());
+    return replica(
+        sandbox,
+        name,
+        agentImage,
+        settings,
+        () -> OperatorProgram.command(OperatorProgram.currentBuild()));
   }
 
   static OperatorProcess replica(
@@ -70,7 +78,7 @@ public final class OperatorProcess implements AutoCloseable {
       String name,
       String agentImage,
       Map<String, String> settings,
-      List<Path> classPath)
+      Command command)
       throws IOException {
     sandbox.createNamespace(settings.getOrDefault("NAMESPACE", NAMESPACE));
     Map<String, String> environment = new TreeMap<>();
@@ -83,8 +91,7 @@ public final class OperatorProcess implements AutoCloseable {
     environment.put("PROBE_PORT", freeAddress());
     environment.put("ENABLE_WEBHOOKS", "false");
     environment.putAll(settings);
-    return new OperatorProcess(
-        sandbox.folder(), sandbox.kubeconfig(), name, environment, classPath);
+    return new OperatorProcess(sandbox.folder(), sandbox.kubeconfig(), name, environment, command);
   }
 
   /// Whether it runs.
@@ -125,7 +132,7 @@ public final class OperatorProcess implements AutoCloseable {
       beside.put(port, freeAddress());
     }
     beside.put("KUBECONFIG", kubeconfig.toString()); // whatever this one is told to go by
-    new OperatorProgram(folder, beside, OperatorProgram.currentBuild()).makeCache();
+    new OperatorProgram(folder, beside).makeCache();
   }
 
   /// Tells it to end, as a kubelet does (SIGTERM); returns at once.
@@ -173,7 +180,7 @@ public final class OperatorProcess implements AutoCloseable {
 
   private Process launch() throws IOException {
     Files.createDirectories(log.getParent());
-    Process started = LinkedProcesses.start(program.builder(log));
+    Process started = LinkedProcesses.start(program.builder(command.get(), log));
     Optional<KnownProcess> known = KnownProcess.running(started.pid());
     if (known.isPresent()) {
       known.get().write(pidFile);

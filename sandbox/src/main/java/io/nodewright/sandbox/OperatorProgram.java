@@ -27,38 +27,36 @@ final class OperatorProgram {
       ProgramCache.caches(System.getenv()).resolve("nodewright-operator");
 
   private final Path folder;
-  private final List<Path> classPath;
+
   private final Map<String, String> environment;
 
   /// @param folder the sandbox's
   /// @param environment of the operator
-  OperatorProgram(Path folder, Map<String, String> environment, List<Path> classPath) {
-    this.classPath = classPath;
+  OperatorProgram(Path folder, Map<String, String> environment) {
     this.folder = folder;
     this.environment = environment;
   }
 
-  /// Its process, ready to be started, with a start cache if there is one; all that it says goes to
-  /// `log`.
-  ProcessBuilder builder(Path log) throws IOException {
+  /// The command that starts the operator on `classPath`, with an AOT cache if there is one.
+  static List<String> command(List<Path> classPath) throws IOException {
     List<String> command = new ArrayList<>(jvm());
     for (Path cache : StartCache.kept(CACHES, jvm(), classPath)) {
       command.add("-XX:AOTCache=" + cache);
     }
     command.addAll(List.of("-cp", joined(classPath), MAIN));
-    return builder(command, log);
+    return command;
   }
 
   /// Makes a start cache, unless there is one.
   void makeCache() throws IOException {
-    StartCache.of(CACHES, jvm(), classPath, this::train);
+    StartCache.of(CACHES, jvm(), currentBuild(), this::train);
   }
 
   /// One start against the sandbox's API server, and a clean end, which gives the lease back.
   private void train(String argument) throws IOException {
     List<String> words = new ArrayList<>(jvm());
     words.add(1, argument);
-    words.addAll(List.of("-cp", joined(classPath), MAIN));
+    words.addAll(List.of("-cp", joined(currentBuild()), MAIN));
     Path log = folder.resolve("logs/operator-training.log");
     Files.createDirectories(log.getParent());
     Process process = LinkedProcesses.start(builder(words, log));
@@ -87,7 +85,7 @@ final class OperatorProgram {
     }
   }
 
-  private ProcessBuilder builder(List<String> words, Path log) {
+  ProcessBuilder builder(List<String> words, Path log) {
     ProcessBuilder builder =
         new ProcessBuilder(words)
             .redirectErrorStream(true)

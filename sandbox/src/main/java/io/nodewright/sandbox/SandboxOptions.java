@@ -41,6 +41,9 @@ public record SandboxOptions(
   /// From so many nodes on, heartbeats are made at half the pace.
   private static final int MANY_NODES = 200;
 
+  /// Keeps the leases of thousands of nodes from saturating a small control plane.
+  private static final int MAX_HEARTBEATS_PER_SECOND = 50;
+
   public SandboxOptions {
     if (nodes < 0 || hollowNodes < 0) {
       throw new IllegalArgumentException(
@@ -218,12 +221,13 @@ public record SandboxOptions(
 
   /// How often each node renews its lease.
   Duration heartbeat() {
-    return many() ? Duration.ofSeconds(20) : Duration.ofSeconds(10);
+    return Duration.ofSeconds(
+        many() ? Math.max(20, (nodes + hollowNodes) / MAX_HEARTBEATS_PER_SECOND) : 10);
   }
 
   /// How long a node may say nothing before it counts as not ready.
   Duration nodeGrace() {
-    return many() ? Duration.ofSeconds(50) : Duration.ofSeconds(20);
+    return many() ? heartbeat().multipliedBy(5).dividedBy(2) : Duration.ofSeconds(20);
   }
 
   private boolean many() {

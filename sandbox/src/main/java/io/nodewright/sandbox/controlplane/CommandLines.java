@@ -69,6 +69,7 @@ record CommandLines(
         "--name=sandbox",
         "--data-dir=" + settings.folder().resolve("etcd"),
         "--unsafe-no-fsync",
+        "--quota-backend-bytes=" + (8L << 30),
         "--listen-client-urls=" + etcdClients(),
         "--advertise-client-urls=" + etcdClients(),
         "--listen-peer-urls=" + peers,
@@ -148,7 +149,7 @@ record CommandLines(
         "--kube-api-qps=2000",
         "--kube-api-burst=4000",
         "--concurrent-job-syncs=32",
-        "--node-monitor-period=2s",
+        "--node-monitor-period=" + Math.max(2, settings.nodeGrace().toSeconds() / 25) + "s",
         "--node-monitor-grace-period=" + settings.nodeGrace().toSeconds() + "s",
         "--profiling=false");
   }

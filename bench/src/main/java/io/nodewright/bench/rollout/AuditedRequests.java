@@ -1,4 +1,4 @@
-package io.nodewright.bench;
+package io.nodewright.bench.rollout;
 
 import java.io.BufferedReader;
 import java.io.IOException;

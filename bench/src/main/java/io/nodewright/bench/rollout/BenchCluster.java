@@ -1,0 +1,93 @@
+package io.nodewright.bench.rollout;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.nodewright.sandbox.ChartRelease;
+import io.nodewright.sandbox.Sandbox;
+import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.kubelet.ContainerRuntime.Reporting;
+import io.nodewright.sandbox.process.FolderRemoval;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A sandbox with a build's chart installed and the scenario's nodes and workloads in place.
+final class BenchCluster implements AutoCloseable {
+
+  private final StageTimes stages;
+  private final Sandbox sandbox;
+  private final ChartRelease release;
+
+  BenchCluster(Scenario scenario, Build build) throws IOException {
+    System.err.printf("starting a cluster with %d nodes%n", scenario.nodes);
+    stages = new StageTimes(scenario.stagesPerNode());
+    SandboxOptions options =
+        SandboxOptions.in(Files.createTempDirectory("nodewright-bench"))
+            .withHollowNodes(scenario.nodes)
+            .withHollow(stages, Reporting.PHASES);
+    sandbox = Sandbox.start(scenario.requests ? options.withAudit() : options);
+    try {
+      new Population(sandbox.client()).create(scenario);
+      release =
+          ChartRelease.install(
+              sandbox, build.chart(), List.of("estimatedNodeCount=" + scenario.nodes));
+    } catch (IOException | RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  Sandbox sandbox() {
+    return sandbox;
+  }
+
+  KubernetesClient client() {
+    return sandbox.client();
+  }
+
+  ChartRelease release() {
+    return release;
+  }
+
+  StageTimes stages() {
+    return stages;
+  }
+
+  /// Starts measuring, and returns the task that records the time and CPU used since.
+  ///
+  /// @param others processes to measure besides the cluster's, by name
+  Runnable startMeasuring(Map<String, Long> others, Results.Column results) {
+    Map<String, Long> pids = new LinkedHashMap<>(others);
+    pids.putAll(sandbox.controlPlane().processes());
+    pids.put("kubelets and benchmark", ProcessHandle.current().pid());
+    List<Runnable> readings = new ArrayList<>();
+    pids.forEach(
+        (name, pid) -> {
+          double before = cpuSeconds(pid);
+          readings.add(() -> results.put("CPU, " + name + " (s)", cpuSeconds(pid) - before));
+        });
+    long start = System.nanoTime();
+    return () -> {
+      results.put("wall time (s)", (System.nanoTime() - start) / 1e9);
+      readings.forEach(Runnable::run);
+      results.put("wait between stages, median (s)", stages.gap(50));
+      results.put("wait between stages, p99 (s)", stages.gap(99));
+    };
+  }
+
+  private static double cpuSeconds(long pid) {
+    return ProcessHandle.of(pid)
+            .flatMap(process -> process.info().totalCpuDuration())
+            .orElseThrow(() -> new IllegalStateException("process " + pid + " has exited"))
+            .toMillis()
+        / 1e3;
+  }
+
+  @Override
+  public void close() throws IOException {
+    sandbox.close();
+    FolderRemoval.of(sandbox.folder());
+  }
+}

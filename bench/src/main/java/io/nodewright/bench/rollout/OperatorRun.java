@@ -1,0 +1,170 @@
+package io.nodewright.bench.rollout;
+
+import io.nodewright.api.value.Absent;
+import io.nodewright.sandbox.OperatorProcess;
+import io.nodewright.sandbox.Sandbox;
+import io.nodewright.sandbox.process.Commands;
+import io.nodewright.sandbox.process.LogTail;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// One rollout by one build's operator.
+///
+/// The JVM sizes itself for the memory limit as in a container, and the run fails if its peak
+/// resident memory exceeds the limit. Unlike a cgroup, that needs no root, and counts mapped files.
+final class OperatorRun {
+
+  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(10);
+  private static final int LOG_BYTES = 2_000;
+
+  private final BenchCluster cluster;
+  private final Scenario scenario;
+  private final Results.Column results;
+  private final int memoryLimit;
+
+  OperatorRun(BenchCluster cluster, Scenario scenario, Results.Column results) {
+    this.cluster = cluster;
+    this.scenario = scenario;
+    this.results = results;
+    this.memoryLimit =
+        Objects.requireNonNullElse(
+            scenario.memory, (int) (cluster.release().limit("memory") / (1 << 20)));
+  }
+
+  void measure(Build build) throws IOException, InterruptedException {
+    Sandbox sandbox = cluster.sandbox();
+    List<String> command = build.unpack(sandbox.folder().resolve("operator-image"), jvmOptions());
+    try (OperatorProcess operator = cluster.release().startOperatorWith(command)) {
+      String token = metricsToken();
+      Runnable record = cluster.startMeasuring(Map.of("operator", operator.pid()), results);
+      if (scenario.policy) {
+        sandbox.apply(scenario.maintenancePolicy());
+      }
+      for (int number = 1; number <= scenario.nodeWrights; number++) {
+        sandbox.apply(scenario.nodeWright(number));
+      }
+      double staleness = awaitCompletion(build, operator, token);
+      record.run();
+      results.put("completeNodes stale by at most (s)", staleness);
+      results.put("peak resident memory (MiB)", (double) peakMemory(operator));
+      results.put("memory limit (MiB)", memoryLimit);
+      try (Stream<String> log = Files.lines(operator.log())) {
+        log.filter(line -> !line.contains("\"level\":\"info\""))
+            .limit(10)
+            .forEach(line -> System.err.println("operator: " + line));
+      }
+    }
+    if (scenario.requests) {
+      AuditedRequests.ofOperator(sandbox.folder().resolve("logs/audit.log"))
+          .forEach((request, count) -> results.put(request, count));
+    }
+  }
+
+  private List<String> jvmOptions() {
+    int cpus = (int) Math.ceil(cluster.release().limit("cpu"));
+    List<String> options = new ArrayList<>();
+    options.add("-XX:MaxRAM=" + memoryLimit + "m");
+    options.add(
+        "-XX:ActiveProcessorCount=" + Math.min(cpus, Runtime.getRuntime().availableProcessors()));
+    options.addAll(Absent.list(scenario.jvmOptions));
+    return options;
+  }
+
+  /// Returns the greatest staleness of `completeNodes`, in seconds.
+  private double awaitCompletion(Build build, OperatorProcess operator, String token)
+      throws IOException, InterruptedException {
+    Progress progress = Progress.NONE;
+    Instant advanced = Instant.now();
+    Instant nextScrape = advanced.plus(SCRAPE_INTERVAL);
+    double staleness = 0;
+    while (!progress.complete()) {
+      Thread.sleep(POLL);
+      long memory = peakMemory(operator);
+      Instant now = Instant.now();
+      Progress before = progress;
+      progress = Progress.read(cluster.client(), "bench-" + scenario.nodeWrights).orElse(before);
+      staleness =
+          Math.max(
+              staleness, cluster.stages().staleness(before.completeNodes(), System.nanoTime()));
+      advanced = progress.equals(before) ? advanced : now;
+      if (now.isAfter(advanced.plus(STALL_TIMEOUT))) {
+        throw failure(
+            operator, "reported no progress for " + STALL_TIMEOUT.toMinutes() + " minutes");
+      }
+      if (now.isAfter(nextScrape)) {
+        nextScrape = now.plus(SCRAPE_INTERVAL);
+        Thread.startVirtualThread(() -> scrape(operator, token));
+        System.err.printf(
+            "%s: %d/%d nodes complete; so far at most %d MiB and %.0f s stale%n",
+            build.name(), progress.completeNodes(), scenario.nodes, memory, staleness);
+      }
+    }
+    return staleness;
+  }
+
+  /// In MiB. Fails the run if the operator has exited or exceeded its limit.
+  private long peakMemory(OperatorProcess operator) throws IOException {
+    if (!operator.alive()) {
+      throw failure(operator, "exited");
+    }
+    long peak =
+        Files.readAllLines(Path.of("/proc", Long.toString(operator.pid()), "status")).stream()
+            .filter(line -> line.startsWith("VmHWM:"))
+            .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024)
+            .sum();
+    if (peak > memoryLimit) {
+      operator.kill();
+      throw failure(operator, "exceeded its limit of %d MiB (see --memory)".formatted(memoryLimit));
+    }
+    return peak;
+  }
+
+  private static IOException failure(OperatorProcess operator, String what) {
+    return new IOException(
+        "the operator %s; its log ends:%n%s"
+            .formatted(what, LogTail.of(operator.log(), LOG_BYTES)));
+  }
+
+  private String metricsToken() {
+    cluster
+        .sandbox()
+        .apply(
+            """
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: ClusterRoleBinding
+        metadata: {name: scraper}
+        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: nodewright-metrics-reader}
+        subjects: [{kind: ServiceAccount, name: default, namespace: default}]
+        """);
+    return cluster
+        .client()
+        .serviceAccounts()
+        .inNamespace("default")
+        .withName("default")
+        .tokenRequest()
+        .getStatus()
+        .getToken();
+  }
+
+  private static void scrape(OperatorProcess operator, String token) {
+    String url = "https://" + operator.metricsAddress() + "/metrics";
+    try {
+      // The metrics server's certificate is self-signed.
+      Commands.run(
+          new ProcessBuilder(
+              "curl", "-fsS", "--insecure", "--noproxy", "*", "--oauth2-bearer", token, url));
+    } catch (IOException e) {
+      System.err.println("warning: cannot scrape the metrics: " + e.getMessage());
+    }
+  }
+}

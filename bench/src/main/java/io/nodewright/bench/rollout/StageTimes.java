@@ -1,0 +1,62 @@
+package io.nodewright.bench.rollout;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.nodewright.sandbox.hollow.HollowStep;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Times stages as the hollow kubelets run them, which costs the API server no further watch.
+final class StageTimes implements HollowStep.Rule {
+
+  private static final HollowStep.Rule STEPS = HollowStep.succeedAfter(Duration.ofMillis(100));
+
+  private final int stagesPerNode;
+  private final Map<String, Latest> latest = new HashMap<>();
+  private final List<Long> gaps = new ArrayList<>();
+  private final List<Long> finishedAt = new ArrayList<>();
+
+  private record Latest(String pod, int stage, long endsAt) {}
+
+  StageTimes(int stagesPerNode) {
+    this.stagesPerNode = stagesPerNode;
+  }
+
+  @Override
+  public HollowStep of(Pod pod, Container container, int attempt) {
+    HollowStep step = STEPS.of(pod, container, attempt);
+    started(
+        pod.getSpec().getNodeName(), pod.getMetadata().getUid(), System.nanoTime(), step.takes());
+    return step;
+  }
+
+  synchronized void started(String node, String pod, long now, Duration takes) {
+    Latest before = latest.getOrDefault(node, new Latest("", 0, now));
+    int stage = before.stage();
+    if (!before.pod().equals(pod)) {
+      stage++;
+      if (stage > 1) {
+        gaps.add(now - before.endsAt());
+      }
+      if (stage == stagesPerNode) {
+        finishedAt.add(now);
+      }
+    }
+    latest.put(node, new Latest(pod, stage, now + takes.toNanos()));
+  }
+
+  /// A percentile of the seconds from the end of one stage's pod to the start of the next.
+  synchronized double gap(int percent) {
+    return gaps.stream().sorted().skip(gaps.size() * (long) percent / 100).findFirst().orElse(0L)
+        / 1e9;
+  }
+
+  /// An upper bound, in seconds, of how stale a count of complete nodes is: the time since one more
+  /// node started its last pod.
+  synchronized double staleness(int published, long now) {
+    return published < finishedAt.size() ? (now - finishedAt.get(published)) / 1e9 : 0;
+  }
+}
