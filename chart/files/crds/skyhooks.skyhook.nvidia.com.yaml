@@ -625,12 +625,14 @@ spec:
                     type: string
                   description: Last observed boot ID of each node.
                   type: object
+                  x-kubernetes-map-type: atomic
                 nodeOrder:
                   additionalProperties:
                     format: int32
                     type: integer
                   description: SKYHOOK_NODE_ORDER of each admitted node.
                   type: object
+                  x-kubernetes-map-type: atomic
                 nodeOrderOffset:
                   description: How many nodes have left nodePriority since ordering last restarted.
                   format: int32
@@ -641,6 +643,7 @@ spec:
                     format: date-time
                   description: Admission time of each node that is admitted and not yet complete.
                   type: object
+                  x-kubernetes-map-type: atomic
                 nodeState:
                   additionalProperties:
                     additionalProperties:
@@ -694,11 +697,13 @@ spec:
                     type: object
                   description: "Package state, keyed by node and then by package|version."
                   type: object
+                  x-kubernetes-map-type: atomic
                 nodeStatus:
                   additionalProperties:
                     type: string
                   description: Status of each node.
                   type: object
+                  x-kubernetes-map-type: atomic
                 nodesInProgress:
                   default: 0
                   description: Nodes in progress or erroring.

@@ -93,6 +93,10 @@ schema:
     - at: [status.status]
       add: {enum: [unknown, complete, blocked, waiting, disabled, paused, in_progress, erroring]}
 
+    # Otherwise managedFields repeats every key, and the API server takes seconds for each write.
+    - at: [status.nodeStatus, status.nodeState, status.nodePriority, status.nodeOrder, status.nodeBootIds]
+      add: {x-kubernetes-map-type: atomic}
+
     - at: [status.packageList]
       add: {default: ""}
 

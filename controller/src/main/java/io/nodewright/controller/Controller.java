@@ -15,9 +15,9 @@ import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.port.WriteFence;
 import io.nodewright.controller.publish.EventWriter;
-import io.nodewright.controller.publish.OrphanEvents;
 import io.nodewright.controller.publish.RefusalEvents;
 import io.nodewright.controller.publish.StatusWriter;
+import io.nodewright.controller.reconcile.Backlog;
 import io.nodewright.controller.reconcile.Planner;
 import io.nodewright.controller.reconcile.ReconcileHooks;
 import io.nodewright.controller.reconcile.Reconciler;
@@ -78,12 +78,13 @@ public final class Controller {
     reconciler =
         new Reconciler(
             planner,
+            new Backlog(settings.maxBacklog()),
             caches,
             new SnapshotReader(settings.engine(), caches, pods),
             runner,
             refusals,
             pods,
-            new OrphanEvents(events::record, scheduler),
+            events,
             statuses,
             hooks,
             queue,

@@ -10,5 +10,10 @@ import java.time.Duration;
 /// @param jobs what Jobs and ConfigMaps are built from
 /// @param instance this replica's name in events
 /// @param stallTimeout how long reconciles may make no progress before the replica is unhealthy
+/// @param maxBacklog how many of a NodeWright's nodes may wait for the control plane
 public record ControllerSettings(
-    EngineSettings engine, JobSettings jobs, String instance, Duration stallTimeout) {}
+    EngineSettings engine,
+    JobSettings jobs,
+    String instance,
+    Duration stallTimeout,
+    int maxBacklog) {}

@@ -2,11 +2,13 @@ package io.nodewright.engine;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
+import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdicts;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -93,6 +95,18 @@ public record Decision(
   Decision lookingAgainAt(Instant time) {
     return new Decision(
         nodeWright, nodes, own, verdicts, status, logs, time, podsWanted, told, slotsWanted);
+  }
+
+  /// The events in [#own] that announce the stages started by [#nodes]. Unlike the other own
+  /// actions, they do not recur in the next decision.
+  public List<Action.Event> stageEvents() {
+    List<Action.Event> events = new ArrayList<>();
+    for (Action action : own) {
+      if (action instanceof Action.RecordEvent(var event) && Stage.of(event.action()).isPresent()) {
+        events.add(event);
+      }
+    }
+    return events;
   }
 
   /// Whether there is nothing to do.

@@ -19,6 +19,10 @@ import java.util.function.Function;
 /// A pure function from a cluster snapshot and a time to the actions and status of one NodeWright.
 /// [Reconcile#run] lists the steps.
 public final class Engine {
+  /// The operator starts no further nodes for a NodeWright while this many of its nodes wait for
+  /// the control plane.
+  public static final int MAX_BACKLOG = 64;
+
   private final Function<Scope, List<AdmissionCheck>> checks;
 
   /// An engine with the standard admission checks.
@@ -37,9 +41,16 @@ public final class Engine {
 
   /// Returns the same decision faster, by reading and updating `memory`.
   public Decision decide(FleetSnapshot seen, String nodeWright, Instant now, PlanMemory memory) {
+    return decide(seen, nodeWright, now, memory, Integer.MAX_VALUE);
+  }
+
+  /// Like [#decide(FleetSnapshot, String, Instant, PlanMemory)], but starts work on at most
+  /// `maxStarts` idle nodes. The others keep their place in the batch.
+  public Decision decide(
+      FleetSnapshot seen, String nodeWright, Instant now, PlanMemory memory, int maxStarts) {
     return memory
         .get(seen, nodeWright, now)
-        .orElseGet(() -> reconcile(seen, nodeWright, now, memory));
+        .orElseGet(() -> reconcile(seen, nodeWright, now, memory, maxStarts));
   }
 
   /// Decides the slots and status of every MaintenancePolicy.
@@ -54,7 +65,9 @@ public final class Engine {
     return new SlotAllocator(seen, health, now).run(wanted);
   }
 
-  private Decision reconcile(FleetSnapshot seen, String name, Instant now, PlanMemory memory) {
+  
+  private Decision reconcile(
+      FleetSnapshot seen, String name, Instant now, PlanMemory memory, int maxStarts) {
     NodeWrightView view = seen.nodeWrights().get(name);
     if (view == null) {
       Instant resync = now.plus(seen.settings().idleInterval());
@@ -62,7 +75,7 @@ public final class Engine {
           name, List.of(), List.of(), List.of(), PublishedStatus.NONE, List.of(), resync);
     }
     Reconcile.Result result =
-        new Reconcile(new ReconcileContext(seen, view, now), memory.plans()).run(checks);
+        new Reconcile(new ReconcileContext(seen, view, now), memory.plans(), maxStarts).run(checks);
     Decision decision =
         new Decision(
             name,

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.nodewright.engine.internal.admission.AdmissionChecks;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.RolloutNodes;
+import io.nodewright.engine.internal.admission.StartLimit;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -112,7 +113,8 @@ class NodeClassTest {
         new Batches(scope, AdmissionChecks.of(scope), i -> RolloutNodes.of(alone.get(i))).step(),
         batches.step());
     ConfigGates gates = new ConfigGates(context, scope);
-    NodePlans plans = planner.plan(batches, gates, new Verdicts.Builder(0));
+    NodePlans plans =
+        planner.plan(batches, new StartLimit(Integer.MAX_VALUE), gates, new Verdicts.Builder(0));
     for (int i = 0; i < alone.size(); i++) {
       NodeContext node = alone.get(i);
       assertEquals(node.facts(), scope.nodes().value(i).facts());

@@ -82,6 +82,7 @@ public final class TestFleet {
   private boolean slowDeletes;
   private boolean taintsDenied;
   private int serial;
+  private int maxStarts = Integer.MAX_VALUE;
   private int leftToLive = Integer.MAX_VALUE;
   private Decision last = engine.decide(FleetSnapshot.empty(Fixtures.settings()), "", now);
 
@@ -96,6 +97,11 @@ public final class TestFleet {
     engine =
         new Engine(
             scope -> Stream.concat(AdmissionChecks.of(scope).stream(), Stream.of(extra)).toList());
+    return this;
+  }
+
+  TestFleet maxStarts(int limit) {
+    maxStarts = limit;
     return this;
   }
 
@@ -159,10 +165,19 @@ public final class TestFleet {
   /// never changes the decision: that is looked at in every pass of every test.
   public Decision pass(String nodeWright) {
     now = now.plusMillis(10);
-    last = engine.decide(snapshot(), nodeWright, now, memory);
-    assertEquals(engine.decide(snapshot(), nodeWright, now), last, "the decision without memory");
+    last = engine.decide(snapshot(), nodeWright, now, memory, maxStarts);
+    assertEquals(
+        engine.decide(snapshot(), nodeWright, now, new PlanMemory(), maxStarts),
+        last,
+        "the decision without memory");
     if (last.quiet()) {
-      Decision later = engine.decide(snapshot(), nodeWright, last.lookAgainAt().minusMillis(1));
+      Decision later =
+          engine.decide(
+              snapshot(),
+              nodeWright,
+              last.lookAgainAt().minusMillis(1),
+              new PlanMemory(),
+              maxStarts);
       assertEquals(
           last, later.lookingAgainAt(last.lookAgainAt()), "the decision until its deadline");
     }

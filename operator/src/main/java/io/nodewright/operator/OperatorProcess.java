@@ -90,7 +90,11 @@ final class OperatorProcess {
             scheduler,
             fence,
             new ControllerSettings(
-                settings.engine(), settings.jobs(), instance, settings.stallTimeout()),
+                settings.engine(),
+                settings.jobs(),
+                instance,
+                settings.stallTimeout(),
+                Engine.MAX_BACKLOG),
             new Engine()::decide,
             new Hooks());
     Caches caches = controller.caches();

@@ -36,6 +36,7 @@ public final class ActionRunner {
   private final Map<Target, String> running = new HashMap<>();
   private final Map<Target, Integer> failures = new HashMap<>();
   private final Set<Target> awaited = new HashSet<>();
+  private final Set<Target> reporting = new HashSet<>();
   private long sequences;
   private volatile boolean stopping;
 
@@ -52,14 +53,19 @@ public final class ActionRunner {
     this.internalErrors = internalErrors;
   }
 
-  /// Starts a decision's sequences and returns at once. A sequence whose target is still busy is
-  /// dropped, because it was decided without the result of the running one.
-  public void start(Decision decision) {
+  /// Starts a decision's node sequences and returns at once. A sequence whose target is still busy
+  /// is dropped, because it was decided without the result of the running one.
+  public void startNodes(Decision decision) {
     String nodeWright = decision.nodeWright();
     for (NodeActions sequence : decision.nodes()) {
       Priority.Level level = sequence.atWork() ? Priority.Level.IN_PROGRESS : Priority.Level.NEW;
       start(new Target.OfNode(sequence.node()), nodeWright, level, sequence.actions());
     }
+  }
+
+  /// Starts a decision's sequence for the NodeWright itself, in the same way.
+  public void startOwn(Decision decision) {
+    String nodeWright = decision.nodeWright();
     if (!decision.own().isEmpty()) {
       start(new Target.OfNodeWright(nodeWright), nodeWright, Priority.Level.OWN, decision.own());
     }
@@ -94,6 +100,28 @@ public final class ActionRunner {
     return true;
   }
 
+  /// Whether the NodeWright's own sequence is changing something that decisions depend on. If so,
+  /// the NodeWright is enqueued when it ends.
+  public synchronized boolean blocksReconcile(String nodeWright) {
+    return ownSequenceRunning(nodeWright)
+        && !reporting.contains(new Target.OfNodeWright(nodeWright));
+  }
+
+  /// The NodeWright's busy nodes, except those whose last sequence failed: they may back off
+  /// indefinitely.
+  public synchronized Set<String> writingNodes(String nodeWright) {
+    Set<String> nodes = new HashSet<>();
+    running.forEach(
+        (target, owner) -> {
+          if (target instanceof Target.OfNode(String node)
+              && owner.equals(nodeWright)
+              && !failures.containsKey(target)) {
+            nodes.add(node);
+          }
+        });
+    return nodes;
+  }
+
   /// Starts no further action, and waits up to `bound` for requests in flight.
   public void stop(Duration bound) throws InterruptedException {
     stopping = true;
@@ -118,7 +146,16 @@ public final class ActionRunner {
     ActionSequence sequence =
         new ActionSequence(performer, gate, scheduler, () -> stopping, priority, actions);
     running.put(target, nodeWright);
+    if (actions.stream().allMatch(ActionRunner::onlyReports)) {
+      reporting.add(target);
+    }
     scheduler.spawn(() -> run(target, nodeWright, sequence));
+  }
+
+  private static boolean onlyReports(Action action) {
+    return action instanceof Action.RecordEvent
+        || (action instanceof Action.WriteStatus write
+            && !(write.urgent() && write.status().changesScheduling(write.seen().status())));
   }
 
   private void run(Target target, String nodeWright, ActionSequence sequence) {
@@ -188,6 +225,7 @@ public final class ActionRunner {
     boolean reconcileWaits;
     synchronized (this) {
       running.remove(target);
+      reporting.remove(target);
       reconcileWaits = awaited.remove(target);
       notifyAll();
     }

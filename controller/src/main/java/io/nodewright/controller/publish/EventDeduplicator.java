@@ -27,7 +27,7 @@ final class EventDeduplicator {
       };
 
   /// What makes two warnings the same.
-  private record Identity(
+  record Identity(
       Action.Subject regarding, Action.Subject related, String reason, String action, String note) {
 
     static Identity of(Action.Event event) {

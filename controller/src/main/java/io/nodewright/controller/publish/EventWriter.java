@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.Keys;
+import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.FenceClosed;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Scheduler;
@@ -16,8 +17,6 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.concurrent.BlockingDeque;
-import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -25,14 +24,13 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes `events.k8s.io/v1` events to the `default` namespace. Best effort: one background task
-/// drains a bounded queue, so callers never wait.
+/// Writes `events.k8s.io/v1` events to the `default` namespace. One background task drains a queue,
+/// so callers never wait.
 public final class EventWriter {
 
-  /// Beyond this many queued events, the newest normal ones are dropped.
-  static final int QUEUE = 4_096;
+  private static final Duration RETRY = Duration.ofSeconds(5);
 
-  /// A third of the rate of other requests; a stage emits about 2.5 events per node.
+  /// A third of the rate of other requests.
   private static final double PER_SECOND = 100;
 
   private static final double BURST = 200;
@@ -54,10 +52,11 @@ public final class EventWriter {
 
   private final KubeApi api;
   private final String instance;
-  private final BlockingDeque<Action.Event> queue = new LinkedBlockingDeque<>(QUEUE);
+  private final EventBuffer queue = new EventBuffer();
+  private final EventAggregator aggregator;
   private final TokenBucket budget;
   private final EventDeduplicator repeats = new EventDeduplicator();
-  private final AtomicLong dropped = new AtomicLong();
+
   private final LongSupplier unique;
   private final Scheduler scheduler;
   private final AtomicBoolean draining = new AtomicBoolean();
@@ -69,26 +68,18 @@ public final class EventWriter {
     AtomicLong counter = new AtomicLong(scheduler.millis() << 16);
     this.unique = counter::getAndIncrement;
     this.scheduler = scheduler;
+    this.aggregator = new EventAggregator(scheduler, this::enqueue);
     this.budget = new TokenBucket(scheduler::nanoTime, PER_SECOND, BURST);
   }
 
-  /// Queues an event. A warning goes first, and displaces a normal event if the queue is full.
+  /// Queues an event.
   public void record(Action.Event event) {
-    boolean taken = event.warning() ? queue.offerFirst(event) : queue.offerLast(event);
-    if (!taken) {
-      overflow(event);
-    }
-    startDraining();
+    aggregator.add(event);
   }
 
-  private void overflow(Action.Event event) {
-    if (event.warning()) {
-      queue.pollLast();
-      queue.offerFirst(event);
-    }
-    if (dropped.getAndIncrement() == 0) {
-      LOG.warn("dropping events: more than {} are queued", QUEUE);
-    }
+  private void enqueue(Action.Event event) {
+    queue.add(event);
+    startDraining();
   }
 
   /// How many events wait to be written.
@@ -97,7 +88,7 @@ public final class EventWriter {
   }
 
   private void startDraining() {
-    if (!queue.isEmpty() && draining.compareAndSet(false, true)) {
+    if (queue.size() > 0 && draining.compareAndSet(false, true)) {
       scheduler.spawn(this::drain);
     }
   }
@@ -112,7 +103,7 @@ public final class EventWriter {
           write(event);
         }
       }
-      dropped.set(0);
+
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -121,13 +112,30 @@ public final class EventWriter {
     }
   }
 
-  private void write(Action.Event event) {
+  private void write(Action.Event event) throws InterruptedException {
     try {
       api.create(stored(event, instance, unique.getAsLong()));
       repeats.recorded(event);
-    } catch (FenceClosed | KubernetesClientException e) {
-      LOG.atDebug().addKeyValue("error", e.getMessage()).log("failed to record an event");
+    } catch (FenceClosed e) {
+      failed(event, Failure.NOT_LEADING);
+    } catch (KubernetesClientException e) {
+      failed(event, Failure.of(e));
     }
+  }
+
+  /// A warning is retried while that may help, and logged otherwise.
+  private void failed(Action.Event event, Failure failure) throws InterruptedException {
+    if (event.warning()
+        && (failure.kind() == Failure.Kind.BUSY || failure.kind() == Failure.Kind.UNANSWERED)) {
+      queue.add(event);
+      scheduler.sleep(scheduler.jitter(RETRY));
+      return;
+    }
+    (event.warning() ? LOG.atWarn() : LOG.atDebug())
+        .addKeyValue("object", reference(event.regarding()).getName())
+        .addKeyValue("event", event.note())
+        .addKeyValue("error", failure.message())
+        .log("failed to record an event");
   }
 
   /// The event as it is stored.

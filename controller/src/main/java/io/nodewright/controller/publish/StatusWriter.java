@@ -3,7 +3,6 @@ package io.nodewright.controller.publish;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.resource.NodeWrightPatches;
-import io.nodewright.api.resource.StatusSize;
 import io.nodewright.api.resource.Statuses;
 import io.nodewright.api.seen.Alarm;
 import io.nodewright.controller.cache.Caches;
@@ -29,11 +28,11 @@ public final class StatusWriter {
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /// The pause after a write, as a multiple of its duration. Reconciles wait during a write.
+  /// The pause after a write, as a multiple of its duration.
   private static final int REST = 9;
 
   /// Bounds how stale the status gets.
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(12);
 
   /// A rejected write will not succeed until someone changes a policy or the CRD.
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(30);
@@ -43,14 +42,14 @@ public final class StatusWriter {
   private final Store store;
   private final Alarm queue;
   private final Scheduler scheduler;
-  private final StatusSize size = new StatusSize(StatusSize.LIMIT);
+
   private final Map<String, Held> held = new HashMap<>();
   private final Map<String, Long> nextAt = new HashMap<>();
   private final Map<String, String> refused = new HashMap<>();
   private final Set<String> late = new HashSet<>();
   private final Set<String> inFlight = new HashSet<>();
 
-  /// NodeWrights whose reconcile was skipped because their status was being written.
+  /// NodeWrights whose own actions were skipped because their status was being written.
   private final Set<String> awaited = new HashSet<>();
 
   /// @param queue receives a NodeWright when its deferred write ends
@@ -73,7 +72,7 @@ public final class StatusWriter {
     synchronized (this) {
       held.remove(seen.name()); // superseded
     }
-    return send(seen, size.bounded(status));
+    return send(seen, status);
   }
 
   /// Writes a status later, unless a newer one replaces it first. Until then it is not even
@@ -85,8 +84,7 @@ public final class StatusWriter {
     }
   }
 
-  /// Whether a deferred write is in flight. If so, the NodeWright is enqueued when it ends; a
-  /// decision made now would use an outdated resourceVersion.
+  /// Whether a deferred write is in flight. If so, the NodeWright is enqueued when it ends.
   public synchronized boolean writing(String nodeWright) {
     boolean writing = inFlight.contains(nodeWright);
     if (writing) {
@@ -114,7 +112,7 @@ public final class StatusWriter {
       inFlight.add(nodeWright);
     }
     try {
-      boolean written = send(latest.seen, size.bounded(latest.status));
+      boolean written = send(latest.seen, latest.status);
       landed(nodeWright, written);
     } catch (FenceClosed e) {
       LOG.atDebug()

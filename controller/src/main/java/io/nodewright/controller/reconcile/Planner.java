@@ -9,5 +9,6 @@ import java.time.Instant;
 @FunctionalInterface
 public interface Planner {
   /// Decides what to do about one NodeWright.
-  Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now, PlanMemory memory);
+  Decision decide(
+      FleetSnapshot snapshot, String nodeWright, Instant now, PlanMemory memory, int maxStarts);
 }

@@ -6,6 +6,7 @@ import io.nodewright.controller.action.Refusals;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.cache.SnapshotReader;
 import io.nodewright.controller.port.Scheduler;
+import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.controller.publish.OrphanEvents;
 import io.nodewright.controller.publish.StatusWriter;
 import io.nodewright.engine.Decision;
@@ -32,12 +33,14 @@ public final class Reconciler {
 
   private final ReentrantLock oneAtATime = new ReentrantLock();
   private final Planner planner;
+  private final Backlog backlog;
   private PlanMemory memory = new PlanMemory();
   private final Caches caches;
   private final SnapshotReader reader;
   private final ActionRunner runner;
   private final Refusals refusals;
   private final WatchedPods pods;
+  private final EventWriter events;
   private final OrphanEvents orphans;
   private final StatusWriter statuses;
   private final ReconcileHooks hooks;
@@ -53,12 +56,13 @@ public final class Reconciler {
   /// @param mayDecide whether this replica leads and its caches have synced
   public Reconciler(
       Planner planner,
+      Backlog backlog,
       Caches caches,
       SnapshotReader reader,
       ActionRunner runner,
       Refusals refusals,
       WatchedPods pods,
-      OrphanEvents orphans,
+      EventWriter events,
       StatusWriter statuses,
       ReconcileHooks hooks,
       WorkQueue queue,
@@ -66,12 +70,14 @@ public final class Reconciler {
       BooleanSupplier mayDecide,
       Scheduler clock) {
     this.planner = planner;
+    this.backlog = backlog;
     this.caches = caches;
     this.reader = reader;
     this.runner = runner;
     this.refusals = refusals;
     this.pods = pods;
-    this.orphans = orphans;
+    this.events = events;
+    this.orphans = new OrphanEvents(events::record, clock);
     this.statuses = statuses;
     this.hooks = hooks;
     this.pace = queue.pace();
@@ -87,7 +93,7 @@ public final class Reconciler {
     oneAtATime.lock();
     try {
       watchdog.reconcileStarted();
-      if (!mayDecide.getAsBoolean() || beingWritten(nodeWright)) {
+      if (!mayDecide.getAsBoolean() || runner.blocksReconcile(nodeWright)) {
         return Optional.empty();
       }
       Optional<Duration> delay = hooks.delay(nodeWright);
@@ -108,24 +114,27 @@ public final class Reconciler {
     }
   }
 
-  /// A NodeWright is not reconciled while we write to it. The end of the write enqueues it.
-  private boolean beingWritten(String nodeWright) {
-    return runner.ownSequenceRunning(nodeWright) || statuses.writing(nodeWright);
-  }
-
   private Duration decide(String nodeWright) {
     Instant now = clock.instant();
     try {
+      boolean reporting = runner.ownSequenceRunning(nodeWright) || statuses.writing(nodeWright);
       // Busy nodes first: a sequence caches its writes before it releases its node.
       SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
       FleetSnapshot seen = reader.read(busy, refusals.current(caches::mayStillBe), told);
       forgetAllBut(seen.nodeWrights().keySet());
-      Decision decision = planner.decide(seen, nodeWright, now, memory);
+      int room = backlog.room(seen, nodeWright, runner.writingNodes(nodeWright), now);
+      Decision decision = planner.decide(seen, nodeWright, now, memory, room);
       decision.logs().forEach(line -> LOG.atInfo().addKeyValue("nodewright", nodeWright).log(line));
       told.put(nodeWright, decision.told());
       pods.want(nodeWright, decision.podsWanted());
       orphans.scan(seen);
-      runner.start(decision);
+      runner.startNodes(decision);
+      // Own actions test the resourceVersion that a status write is replacing. Its end requeues us.
+      if (reporting) {
+        decision.stageEvents().forEach(events::record);
+      } else {
+        runner.startOwn(decision);
+      }
       hooks.decided(seen, decision);
       bugs.remove(nodeWright);
       Duration pause = Duration.between(now, decision.lookAgainAt());

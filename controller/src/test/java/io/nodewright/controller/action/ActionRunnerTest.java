@@ -49,7 +49,7 @@ class ActionRunnerTest {
   void aNodeIsBusyUntilItsListEndsAndThenAllAreWoken() throws InterruptedException {
     CountDownLatch answer = held("slow");
 
-    runner.start(aDecision(aList("n1", anAction("slow")), aList("n2", anAction("quick"))));
+    runner.startNodes(aDecision(aList("n1", anAction("slow")), aList("n2", anAction("quick"))));
 
     assertEquals("all", woken.take()); // n2
     assertEquals(Map.of("n1", "tuning"), runner.busyNodes());
@@ -61,9 +61,9 @@ class ActionRunnerTest {
   @Test
   void aSecondListForABusyNodeIsDropped() throws InterruptedException {
     CountDownLatch answer = held("slow");
-    runner.start(aDecision(aList("n1", anAction("slow"))));
+    runner.startNodes(aDecision(aList("n1", anAction("slow"))));
 
-    runner.start(aDecision(aList("n1", anAction("second"))));
+    runner.startNodes(aDecision(aList("n1", anAction("second"))));
     answer.countDown();
     woken.take();
 
@@ -78,7 +78,7 @@ class ActionRunnerTest {
           throw new IllegalStateException("our bug");
         });
 
-    runner.start(
+    runner.startNodes(
         aDecision(
             aList("n1", anAction("broken"), anAction("rest")), aList("n2", anAction("fine"))));
     woken.take();
@@ -98,7 +98,7 @@ class ActionRunnerTest {
         });
 
     for (int i = 0; i < 4; i++) {
-      runner.start(aDecision(aList("n1", anAction("record"))));
+      runner.startNodes(aDecision(aList("n1", anAction("record"))));
       woken.take();
     }
 
@@ -120,7 +120,7 @@ class ActionRunnerTest {
     cluster.answers("record", fails, () -> Outcome.DONE, fails, () -> Outcome.DONE);
 
     for (int i = 0; i < 4; i++) {
-      runner.start(aDecision(aList("n1", anAction("record"))));
+      runner.startNodes(aDecision(aList("n1", anAction("record"))));
       woken.take();
     }
 
@@ -130,7 +130,7 @@ class ActionRunnerTest {
   @Test
   void anOwnListThatChangesNothingWakesOnlyWhoWaitsForIt() throws InterruptedException {
     CountDownLatch answer = held("status", Outcome.UNCHANGED);
-    runner.start(anOwnDecision(anAction("status")));
+    runner.startOwn(anOwnDecision(anAction("status")));
 
     assertEquals(true, runner.ownSequenceRunning("tuning"));
     answer.countDown();
@@ -142,7 +142,7 @@ class ActionRunnerTest {
   @Test
   void stopsWhenRequestsInFlightEnded() throws InterruptedException {
     CountDownLatch answer = held("slow");
-    runner.start(aDecision(aList("n1", anAction("slow"), anAction("rest"))));
+    runner.startNodes(aDecision(aList("n1", anAction("slow"), anAction("rest"))));
     while (cluster.asked().isEmpty()) {
       Thread.onSpinWait();
     }
@@ -159,7 +159,7 @@ class ActionRunnerTest {
     runner.stop(Duration.ofSeconds(10));
 
     assertEquals(List.of("slow"), cluster.asked());
-    runner.start(aDecision(aList("n2", anAction("late"))));
+    runner.startNodes(aDecision(aList("n2", anAction("late"))));
     assertEquals(Map.of(), runner.busyNodes());
   }
 

@@ -9,7 +9,6 @@ import ch.qos.logback.core.read.ListAppender;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.resource.NodeWrightViews;
-import io.nodewright.api.resource.StatusSize;
 import io.nodewright.api.seen.Alarm;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.controller.TestSchedulers;
@@ -22,8 +21,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,7 +84,7 @@ class StatusWriterTest {
 
   /// No write takes more than a tenth of the time, and none waits longer than people do.
   @ParameterizedTest
-  @CsvSource({"2, 18", "25, 30"})
+  @CsvSource({"1, 9", "25, 12"})
   void whereAWriteTakesLongTheNextOneWaitsLonger(int seconds, int pause) {
     NodeWrightView seen = anObject(PublishedStatus.NONE);
     takes = Duration.ofSeconds(seconds);
@@ -169,26 +166,6 @@ class StatusWriterTest {
     assertEquals(List.of("2/3"), written);
   }
 
-  @Test
-  void aStatusPastTheLimitLosesCopiesOfCompleteNodesFirst() {
-    SortedMap<String, Status> nodes = new TreeMap<>();
-    SortedMap<String, String> boots = new TreeMap<>();
-    for (int i = 0; i < 100; i++) {
-      nodes.put("node-" + i, i < 90 ? Status.COMPLETE : Status.IN_PROGRESS);
-      boots.put("node-" + i, "boot-" + i);
-    }
-    PublishedStatus large = with(aStatus("90/100"), nodes, boots);
-
-    assertEquals(large, new StatusSize(100_000).bounded(large));
-    PublishedStatus smaller = new StatusSize(4_000).bounded(large);
-    assertEquals(10, smaller.nodeStatus().size());
-    assertEquals(100, smaller.nodeBootIds().size());
-    PublishedStatus smallest = new StatusSize(1_000).bounded(large);
-    assertEquals(10, smallest.nodeStatus().size());
-    assertEquals(0, smallest.nodeBootIds().size());
-    assertEquals("90/100", smallest.completeNodes());
-  }
-
   private void runNext() {
     delayed.removeFirst().run();
   }
@@ -233,26 +210,6 @@ class StatusWriterTest {
         none.nodeBootIds(),
         none.configUpdates(),
         none.compartments());
-  }
-
-  private static PublishedStatus with(
-      PublishedStatus status, SortedMap<String, Status> nodes, SortedMap<String, String> boots) {
-    return new PublishedStatus(
-        status.status(),
-        true,
-        1,
-        nodes,
-        status.nodeState(),
-        0,
-        status.completeNodes(),
-        status.packageList(),
-        status.conditions(),
-        status.nodePriority(),
-        0,
-        status.nodeOrder(),
-        boots,
-        status.configUpdates(),
-        status.compartments());
   }
 
   private final class Store implements StatusWriter.Store {

@@ -4,6 +4,7 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.admission.StartLimit;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.internal.cache.Validity;
@@ -42,6 +43,7 @@ public final class Reconcile {
   private final ReconcileContext context;
   private final CachingPlanner planner;
   private final Scope scope;
+  private final StartLimit startLimit;
   private final Departures departures;
   private final List<NodeActions> nodeActions = new ArrayList<>();
   private final List<Action> own = new ArrayList<>();
@@ -60,7 +62,8 @@ public final class Reconcile {
       List<String> slotsWanted,
       Validity validity) {}
 
-  public Reconcile(ReconcileContext context, PlanCache cache) {
+  public Reconcile(ReconcileContext context, PlanCache cache, int maxStarts) {
+    this.startLimit = new StartLimit(maxStarts);
     this.context = context;
     this.planner = cache.planner(context);
     this.scope = planner.scope();
@@ -84,7 +87,7 @@ public final class Reconcile {
 
     slotsWanted.addAll(batches.slotsWanted(scope));
     ConfigGates gates = new ConfigGates(context, scope);
-    NodePlans plans = planner.plan(batches, gates, verdicts);
+    NodePlans plans = planner.plan(batches, startLimit, gates, verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(gates.verdicts());
     verdicts.addAll(UnsupportedNodes.verdicts(scope));
@@ -131,7 +134,8 @@ public final class Reconcile {
     }
     Instant now = context.now();
     Validity validity =
-        new Validity(context.seen(), now, RequeueAfter.at(scope, plans, configHeld));
+        new Validity(
+            context.seen(), now, RequeueAfter.at(scope, plans, configHeld, startLimit.reached()));
     return new Result(
         nodeActions,
         confirmed(own),
@@ -141,8 +145,8 @@ public final class Reconcile {
         podsWanted,
         emitted,
         slotsWanted,
-        // A held config change is polled relative to each reconcile, so it has no fixed deadline.
-        configHeld ? new Validity(context.seen(), now, now) : validity);
+        // These are polled relative to each reconcile, so they have no fixed deadline.
+        configHeld || startLimit.reached() ? new Validity(context.seen(), now, now) : validity);
   }
 
   /// What is done for the resource rests on which nodes there are: nodes of the last status that

@@ -164,6 +164,7 @@ final class CompartmentRun {
     population.stream()
         .filter(this::candidate)
         .limit(slots.free(size(state)))
+        .takeWhile(members::reserve)
         .forEach(node -> picked.add(scope.name(node)));
     if (picked.isEmpty()) {
       return state;

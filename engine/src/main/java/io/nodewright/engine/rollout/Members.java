@@ -16,17 +16,27 @@ import java.util.TreeSet;
 /// in scope.
 final class Members {
 
+  /// Members are stored in the status and cannot be omitted, so they must fit in etcd's 1.5 MiB.
+  private static final int MAX_BYTES = 1_250_000;
+
+  /// A member's admission time, order number and JSON punctuation.
+  private static final int ENTRY_BYTES = 35;
+
   private final ByName<RolloutNode> scope;
   private final Instant now;
+  private final boolean batched;
   private final BitSet places;
   private ByName<Instant> pickedAt;
   private ByName<Integer> order;
   private int offset;
+  private long bytes;
   private final SortedSet<String> adopted = new TreeSet<>();
 
   /// @param stored what earlier passes left
   /// @param scope nodes in scope
-  Members(Membership stored, ByName<RolloutNode> scope, Instant now) {
+  /// @param batched whether batches store their members too
+  Members(Membership stored, ByName<RolloutNode> scope, boolean batched, Instant now) {
+    this.batched = batched;
     this.scope = scope;
     this.now = now;
     this.places = new BitSet(scope.size());
@@ -43,6 +53,7 @@ final class Members {
       if (found[i] >= 0 && scope.value(found[i]).outcome() != Outcome.COMPLETE) {
         kept.add(scope.name(found[i]), pickedAt.value(i)); // equal names in one object: see ByName
         places.set(found[i]);
+        bytes += bytes(found[i]);
       } else {
         offset++;
       }
@@ -95,6 +106,17 @@ final class Members {
     }
     order = ByName.copyOf(numbers);
     pickedAt = ByName.copyOf(picked);
+  }
+
+  /// Reserves room in the status for a new member; false if there is none.
+  boolean reserve(int node) {
+    bytes += bytes(node);
+    return bytes <= MAX_BYTES;
+  }
+
+  /// Its name is in `nodePriority`, `nodeOrder` and possibly `currentBatchNodes`.
+  private long bytes(int node) {
+    return ENTRY_BYTES + (batched ? 3L : 2L) * scope.name(node).length();
   }
 
   /// Nodes that [#adoptWorking] made members.

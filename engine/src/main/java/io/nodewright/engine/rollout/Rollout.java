@@ -41,7 +41,12 @@ public final class Rollout {
     this.scope = scope;
     this.selection = selection;
     this.ignoreStops = ignoreStops;
-    this.members = new Members(memory, scope, now);
+    this.members =
+        new Members(
+            memory,
+            scope,
+            compartments.byName().values().stream().anyMatch(CompartmentSpec::hasBatches),
+            now);
   }
 
   /// Runs the engine once.

@@ -2,10 +2,12 @@ package io.nodewright.engine.status;
 
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.names.Cursor;
 import io.nodewright.engine.rollout.BatchState;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
 /// `status` of a NodeWright: what is stored, or what is to be stored. Everything but the memory of
@@ -92,6 +94,56 @@ public record PublishedStatus(
         nodeBootIds,
         configUpdates,
         compartments);
+  }
+
+  PublishedStatus withNodeDetails(
+      SortedMap<String, Status> statuses,
+      SortedMap<String, NodeState.Known> states,
+      SortedMap<String, String> bootIds) {
+    return new PublishedStatus(
+        status,
+        present,
+        observedGeneration,
+        statuses,
+        states,
+        nodesInProgress,
+        completeNodes,
+        packageList,
+        conditions,
+        nodePriority,
+        nodeOrderOffset,
+        nodeOrder,
+        bootIds,
+        configUpdates,
+        compartments);
+  }
+
+  /// Whether per-node details were omitted for size. They can then be read from the Nodes.
+  public boolean truncated() {
+    return conditions.stream()
+        .anyMatch(condition -> condition.type().equals(StatusLimit.CONDITION));
+  }
+
+  /// Whether storing this status changes which work may run. Members that have finished do not
+  /// count, because each reconcile drops them again.
+  public boolean changesScheduling(PublishedStatus before) {
+    return gained(before.nodePriority, nodePriority)
+        || gained(before.nodeOrder, nodeOrder)
+        || !before.configUpdates.equals(configUpdates)
+        || !before.packageList.equals(packageList)
+        || !before.batches().equals(batches());
+  }
+
+  private static <V> boolean gained(SortedMap<String, V> before, SortedMap<String, V> after) {
+    Cursor<V> stored = ByName.copyOf(before).cursor();
+    return after.entrySet().stream()
+        .anyMatch(entry -> !entry.getValue().equals(stored.at(entry.getKey())));
+  }
+
+  private List<Map.Entry<String, BatchState>> batches() {
+    return compartments.entrySet().stream()
+        .map(entry -> Map.entry(entry.getKey(), entry.getValue().batch()))
+        .toList();
   }
 
   /// One compartment.

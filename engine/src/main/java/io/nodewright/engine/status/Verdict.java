@@ -90,7 +90,8 @@ public record Verdict(
     MAINTENANCE_BUDGET("MaintenanceBudget", Severity.HELD),
     MAINTENANCE_TOPOLOGY("MaintenanceTopology", Severity.HELD),
     MAINTENANCE_HEALTH("MaintenanceHealthCheck", Severity.HELD),
-    MAINTENANCE_POLICY_INVALID("InvalidMaintenancePolicy", Severity.BLOCKED);
+    MAINTENANCE_POLICY_INVALID("InvalidMaintenancePolicy", Severity.BLOCKED),
+    THROTTLED("Throttled", Severity.ROUTINE);
 
     private final String word;
     private final Severity severity;

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -22,6 +23,9 @@ public final class ApiRequests {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final KubernetesClient client;
+
+  /// The JDK fails requests beyond the API server's 100 streams per connection, which others share.
+  private final Semaphore streams = new Semaphore(30, true);
 
   /// Requests with the connection and the rights of `client`.
   public ApiRequests(KubernetesClient client) {
@@ -49,6 +53,7 @@ public final class ApiRequests {
             .uri(URI.create(client.getMasterUrl().toString()).resolve(path))
             .method(method, contentType, client.getKubernetesSerialization().asJson(body))
             .build();
+    streams.acquireUninterruptibly();
     try {
       HttpResponse<String> response =
           http.sendAsync(request, String.class).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
@@ -58,6 +63,8 @@ public final class ApiRequests {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Answer(UNANSWERED, "interrupted");
+    } finally {
+      streams.release();
     }
   }
 

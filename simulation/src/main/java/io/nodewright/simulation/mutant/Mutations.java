@@ -33,12 +33,13 @@ final class Mutations {
     this.rollouts = new RolloutMutations(safeguards);
   }
 
-  Decision decide(FleetSnapshot all, String nodeWright, Instant now, PlanMemory memory) {
+  Decision decide(
+      FleetSnapshot all, String nodeWright, Instant now, PlanMemory memory, int maxStarts) {
     FleetSnapshot seen = rollouts.seen(drains.seen(all), nodeWright);
     if (!safeguards.on(Safeguard.SLOT_KEPT)) {
       seen = GuaranteeMutations.freeingSlots(seen);
     }
-    Decision decision = drains.decision(engine.decide(seen, nodeWright, now, memory));
+    Decision decision = drains.decision(engine.decide(seen, nodeWright, now, memory, maxStarts));
     if (!safeguards.on(Safeguard.MEMBERSHIP_BEFORE_WORK)) {
       decision = withoutWaitingForMembership(seen, decision, now);
     }

@@ -29,6 +29,9 @@ final class OperatorProcess implements ReconcileHooks {
 
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
 
+  /// Small enough for simulated fleets to reach it.
+  private static final int MAX_BACKLOG = 4;
+
   private final EventQueue queue;
   private final SeededRandom random;
   private final Safeguards safeguards;
@@ -60,7 +63,8 @@ final class OperatorProcess implements ReconcileHooks {
             safeguards.applyTo(api),
             scheduler,
             fence,
-            new ControllerSettings(settings.engine(), settings.jobs(), instance, STALL_TIMEOUT),
+            new ControllerSettings(
+                settings.engine(), settings.jobs(), instance, STALL_TIMEOUT, MAX_BACKLOG),
             safeguards.planner(),
             this);
   }

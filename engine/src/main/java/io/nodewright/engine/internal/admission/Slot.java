@@ -6,4 +6,11 @@ package io.nodewright.engine.internal.admission;
 /// @param admittedNow whether it joined a batch in this reconcile, which is not stored yet
 /// @param nodeOrder its `SKYHOOK_NODE_ORDER` if it is running, otherwise 0
 /// @param holds of the checks and of its batch
-public record Slot(boolean running, boolean admittedNow, int nodeOrder, Holds holds) {}
+/// @param throttled whether its writes are postponed by the [StartLimit]
+public record Slot(
+    boolean running, boolean admittedNow, int nodeOrder, Holds holds, boolean throttled) {
+
+  Slot(boolean running, boolean admittedNow, int nodeOrder, Holds holds) {
+    this(running, admittedNow, nodeOrder, holds, false);
+  }
+}

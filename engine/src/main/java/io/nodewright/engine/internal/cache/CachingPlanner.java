@@ -4,6 +4,7 @@ import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.admission.Slot;
+import io.nodewright.engine.internal.admission.StartLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
@@ -94,18 +95,22 @@ public final class CachingPlanner {
   }
 
   /// Plans every node and adds its wait reasons to `verdicts`.
-  public NodePlans plan(Batches batches, ConfigGates gates, Verdicts.Builder verdicts) {
+  public NodePlans plan(
+      Batches batches, StartLimit limit, ConfigGates gates, Verdicts.Builder verdicts) {
     ByName.Builder<NodePlan> plans = new ByName.Builder<>(scope.nodes());
     ByName.Builder<CachedNode> reusable = new ByName.Builder<>(0);
     List<PlannedNode> individual = new ArrayList<>();
     Instant deadline = Instant.MAX;
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
-      Slot slot = batches.slot(i, entry.node());
+      Slot slot = limit.apply(entry.node(), batches.slot(i, entry.node()));
       NodePlan plan = entry.shared() == null ? null : entry.shared().plan(slot, gates).orElse(null);
       if (plan == null) {
         plan = planIndividually(entry, slot, gates, reusable);
         individual.add(new PlannedNode(entry.node(), slot.holds(), plan));
+      }
+      if (plan.actions().isPresent()) {
+        limit.count(entry.node(), slot);
       }
       plans.add(scope.nodes().name(i), plan);
       verdicts.addAll(scope.nodes().name(i), plan.verdicts());

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// The actions for one node, and its resulting status.
 ///
@@ -141,7 +140,7 @@ public record NodePlan(
     NodeStatuses.events(node, work, status);
     reportWait(node, work, slot, complete);
     Optional<NodeActions> actions =
-        node.busy() || work.idle()
+        node.busy() || slot.throttled() || work.idle()
             ? Optional.empty()
             : Optional.of(
                 new NodeActions(
@@ -156,8 +155,8 @@ public record NodePlan(
         started,
         work.verdicts(),
         node.drain().needed() && slot.holds().open(),
-        node.busy() ? stillEmitted(node) : work.told(),
-        plain(node),
+        node.busy() || slot.throttled() ? stillEmitted(node) : work.told(),
+        plain(node, slot),
         RequeueAfter.changesAt(node, slot));
   }
 
@@ -170,13 +169,22 @@ public record NodePlan(
         node.context().changedKeys());
   }
 
-  private static boolean plain(NodeContext node) {
+  private static boolean plain(NodeContext node, Slot slot) {
     return node.unreadable().isEmpty()
         && !node.ignored()
         && node.untolerated().isEmpty()
         && node.record().drainBlocked().isEmpty()
-        && !node.drain().needed()
+        && !dependsOnPods(node, slot)
         && !anyUninstall(node);
+  }
+
+  /// Before its turn, a schedulable node's pods matter only if some may be protected.
+  private static boolean dependsOnPods(NodeContext node, Slot slot) {
+    return node.drain().needed()
+        && (slot.running()
+            || node.node().unschedulable()
+            || node.record().cordons()
+            || !node.context().view().spec().protectedPods().empty());
   }
 
   private static boolean anyUninstall(NodeContext node) {
@@ -196,8 +204,7 @@ public record NodePlan(
 
   /// Nothing new is known of a node whose list runs: what was reported it stands.
   private static SortedMap<String, String> stillEmitted(NodeContext node) {
-    SortedMap<String, String> told = new TreeMap<>(node.context().emittedBefore());
-    told.keySet().removeIf(key -> !key.startsWith(node.name() + " "));
-    return told;
+    // Its keys start with its name and a space, and "!" is the next character.
+    return node.context().emittedBefore().subMap(node.name() + " ", node.name() + "!");
   }
 }

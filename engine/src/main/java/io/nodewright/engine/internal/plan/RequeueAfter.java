@@ -24,7 +24,7 @@ public final class RequeueAfter {
   private RequeueAfter() {}
 
   /// The deadline of a whole decision.
-  public static Instant at(Scope scope, NodePlans plans, boolean configHeld) {
+  public static Instant at(Scope scope, NodePlans plans, boolean configHeld, boolean throttled) {
     ReconcileContext context = scope.context();
     Instant now = context.now();
     Earliest next = new Earliest(now, plans.changesAt());
@@ -37,6 +37,9 @@ public final class RequeueAfter {
       if (!context.seen().jobsOn(node.name()).isEmpty()) {
         jobs(new NodeContext(context, node), next); // a deselected node finishes its Jobs
       }
+    }
+    if (throttled) {
+      next.orAt(now.plus(SOON));
     }
     if (configHeld) {
       next.orAt(now.plus(CONFIG_HELD));

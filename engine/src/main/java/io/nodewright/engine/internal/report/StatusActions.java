@@ -77,7 +77,9 @@ public final class StatusActions {
     }
     StatusChange change = new StatusChange(context.view().status(), status);
     if (change.any()) {
-      own.addFirst(new Action.WriteStatus(context.view(), status, change.urgent()));
+      own.addFirst(
+          new Action.WriteStatus(
+              context.view(), status, change.urgent(context.settings().reapplyOnReboot())));
       own.addAll(new GenerationEvents(context, scope, gates).events());
       if (change.firstNodes()) {
         own.addAll(new OwnedConfigMaps(context, scope).firstNodeEvents());

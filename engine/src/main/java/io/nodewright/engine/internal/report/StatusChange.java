@@ -7,7 +7,6 @@ import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Verdict;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /// The difference between the stored status and the new one.
 ///
@@ -20,20 +19,14 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
     return !after.equals(before);
   }
 
-  /// Whether something waits for the write: memory that decisions need, or what people are alarmed
-  /// by. Copies of node records and counts may follow later; so may members that are through, since
-  /// each reconcile finds them so again, and who takes their place is in the same write.
-  boolean urgent() {
+  /// Whether work or an alert waits for the write. Counts and per-node details can follow later.
+  boolean urgent(boolean reapplyOnReboot) {
     return !before.present()
         || before.status() != after.status()
         || before.observedGeneration() != after.observedGeneration()
-        || gained(before.nodePriority(), after.nodePriority())
-        || gained(before.nodeOrder(), after.nodeOrder())
-        || !before.nodeBootIds().equals(after.nodeBootIds())
-        || !before.configUpdates().equals(after.configUpdates())
-        || !before.packageList().equals(after.packageList())
+        || after.changesScheduling(before)
+        || bootIdsMatter(reapplyOnReboot)
         || !newWaits().isEmpty()
-        || !batches(before).equals(batches(after))
         || !claims(before).equals(claims(after));
   }
 
@@ -43,6 +36,7 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
     return before.present()
         && !before.packageList().isEmpty() // a migration hold stores only conditions
         && before.nodeStatus().isEmpty()
+        && !before.truncated()
         && before.nodeOrderOffset() == 0
         && !after.nodeStatus().isEmpty();
   }
@@ -91,16 +85,10 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
         .toList();
   }
 
-  private static <V> boolean gained(SortedMap<String, V> before, SortedMap<String, V> after) {
-    return !after.equals(before)
-        && after.entrySet().stream()
-            .anyMatch(entry -> !entry.getValue().equals(before.get(entry.getKey())));
-  }
-
-  private static List<Object> batches(PublishedStatus status) {
-    return status.compartments().entrySet().stream()
-        .map(entry -> (Object) List.of(entry.getKey(), entry.getValue().batch()))
-        .toList();
+  /// The keys record which nodes exist; the values matter only if a reboot resets a node.
+  private boolean bootIdsMatter(boolean reapplyOnReboot) {
+    return !before.nodeBootIds().equals(after.nodeBootIds())
+        && (reapplyOnReboot || !before.nodeBootIds().keySet().equals(after.nodeBootIds().keySet()));
   }
 
   private static List<Object> claims(PublishedStatus status) {

@@ -55,8 +55,9 @@ public final class StatusReport {
   public PublishedStatus publish(List<Verdict> verdicts, List<Action> actions) {
     StatusActions writes = new StatusActions(scope, actions);
     PublishedStatus status = derive(writes.applied(planned.individual()), verdicts);
-    writes.publish(status, new BatchReport(context, rollout), gates);
-    return status;
+    PublishedStatus stored = Truncation.apply(context, status);
+    writes.publish(stored, new BatchReport(context, rollout), gates);
+    return status.withConditions(stored.conditions());
   }
 
   private PublishedStatus derive(Optional<String> applied, List<Verdict> verdicts) {

@@ -1,0 +1,56 @@
+package io.nodewright.controller.reconcile;
+
+import io.nodewright.engine.lifecycle.Attempt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Counts a NodeWright's nodes that wait for the API server or the Job controller. A node whose pod
+/// is pulling or running does not count, so slow stages run on all admitted nodes at once.
+///
+/// @param limit the count at which no further node starts
+public record Backlog(int limit) {
+
+  /// A Job that waits longer is stuck for its own reasons, and must not hold back other nodes.
+  private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
+
+  /// How many more nodes may start.
+  ///
+  /// @param writing the nodes with requests queued or in flight
+  int room(FleetSnapshot seen, String nodeWright, Set<String> writing, Instant now) {
+    Set<String> waiting = new HashSet<>(writing);
+    for (List<JobFacts> jobs : seen.jobs().values()) {
+      for (JobFacts job : jobs) {
+        if (!job.processed()
+            && job.key().nodeWright().equals(nodeWright)
+            && waitsForController(job, now)) {
+          waiting.add(job.key().node());
+        }
+      }
+    }
+    return Math.max(0, limit - waiting.size());
+  }
+
+  /// Whether its pod has yet to be created, or has succeeded without the result being recorded.
+  private static boolean waitsForController(JobFacts job, Instant now) {
+    if (job.attempts().isEmpty()) {
+      return recent(job.created(), now);
+    }
+    Attempt pod = job.attempts().getLast();
+    return pod.phase() == Attempt.Phase.SUCCEEDED
+        && pod.containers().stream()
+            .anyMatch(
+                container ->
+                    container.state() instanceof Attempt.ContainerState.Terminated end
+                        && recent(end.at(), now));
+  }
+
+  /// In either direction, because the time is from another machine's clock.
+  private static boolean recent(Instant time, Instant now) {
+    return Duration.between(time, now).abs().compareTo(STUCK_AFTER) < 0;
+  }
+}

@@ -1,0 +1,37 @@
+package io.nodewright.engine.internal.report;
+
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.status.Conditions;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.StatusLimit;
+import java.util.stream.Stream;
+
+/// Applies the [StatusLimit], and reports what it omitted in a condition.
+final class Truncation {
+
+  private Truncation() {}
+
+  static PublishedStatus apply(ReconcileContext context, PublishedStatus full) {
+    StatusLimit.Bounded bounded = StatusLimit.DEFAULT.apply(full);
+    if (bounded.omitted().isEmpty()) {
+      return full;
+    }
+    String message =
+        "The status is too large and omits %s. Run kubectl nodewright node status --nodewright %s, or read the Nodes' annotations."
+            .formatted(bounded.omitted(), context.name());
+    boolean missesReboots =
+        context.settings().reapplyOnReboot() && bounded.status().nodeBootIds().isEmpty();
+    if (missesReboots) {
+      message +=
+          " Packages are not reapplied after a reboot; lower the interruption budget or select fewer nodes.";
+    }
+    Conditions added =
+        new Conditions(
+            context.view().status().conditions(), context.view().generation(), context.now());
+    added.set(
+        StatusLimit.CONDITION, true, missesReboots ? "RebootsNotTracked" : "SizeLimit", message);
+    return bounded
+        .status()
+        .withConditions(Stream.concat(full.conditions().stream(), added.all().stream()).toList());
+  }
+}
