@@ -47,7 +47,15 @@ record Population(KubernetesClient client) {
             .patch(
                 "/api/v1/nodes/%s/status".formatted(node(number)),
                 ApiRequests.JSON_MERGE,
-                Map.of("metadata", Map.of("labels", labels), "status", Map.of("images", images)));
+                Map.of(
+                    "metadata",
+                    Map.of(
+                        "labels",
+                        labels,
+                        "annotations",
+                        Map.of("node.alpha.kubernetes.io/ttl", "0")),
+                    "status",
+                    Map.of("images", images)));
     if (!answer.taken()) {
       throw new IllegalStateException("cannot update " + node(number) + ": " + answer.problem());
     }

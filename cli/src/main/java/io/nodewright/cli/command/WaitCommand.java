@@ -1,9 +1,11 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.api.Keys;
 import io.nodewright.api.value.Durations;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
+import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Condition;
@@ -12,6 +14,7 @@ import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -132,11 +135,29 @@ final class WaitCommand implements Callable<Integer> {
       }
     }
     if (!nodes.isEmpty()) {
-      return nodes.stream().allMatch(node -> published.nodeStatus().get(node) == status);
+      return nodes.stream().allMatch(node -> hasStatus(nodeWright, node, status));
     }
     boolean current =
         status != Status.COMPLETE || published.observedGeneration() >= nodeWright.generation();
     return published.status() == status && current;
+  }
+
+  private boolean hasStatus(NodeWrightView nodeWright, String node, Status wanted) {
+    Status listed = nodeWright.status().nodeStatus().get(node);
+    if (listed != null || !nodeWright.status().truncated()) {
+      return listed == wanted;
+    }
+    String name = nodeWright.name();
+    return session
+        .nodes()
+        .find(node)
+        .map(
+            seen ->
+                PublishedNodeStatus.of(
+                    nodeWright,
+                    seen.annotations().getOrDefault(Keys.status(name), ""),
+                    seen.state(name)))
+        .equals(Optional.of(wanted));
   }
 
   private static void pause() {

@@ -3,9 +3,11 @@ package io.nodewright.cli.explain;
 import io.nodewright.api.legacy.MigrationHold;
 import io.nodewright.cli.cluster.Deployed;
 import io.nodewright.cli.cluster.Lister;
+import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.HeldNodes;
@@ -143,6 +145,11 @@ public final class Explanation {
   /// The published status of a node for a NodeWright.
   public String status(NodeWrightView nodeWright, String node) {
     var published = nodeWright.status().nodeStatus().get(node);
+    NodeView view = seen.nodes().get(node);
+    if (published == null && view != null && nodeWright.status().truncated()) {
+      NodeRecord record = view.record(nodeWright.name());
+      published = PublishedNodeStatus.of(nodeWright, record.statusText(), record.state());
+    }
     return published == null ? "unknown" : published.word();
   }
 }

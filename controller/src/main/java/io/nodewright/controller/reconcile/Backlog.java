@@ -2,9 +2,9 @@ package io.nodewright.controller.reconcile;
 
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobFacts;
-import io.nodewright.engine.snapshot.FleetSnapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,9 +21,10 @@ public record Backlog(int limit) {
   /// How many more nodes may start.
   ///
   /// @param writing the nodes with requests queued or in flight
-  int room(FleetSnapshot seen, String nodeWright, Set<String> writing, Instant now) {
+  int room(
+      Collection<List<JobFacts>> jobsByNode, String nodeWright, Set<String> writing, Instant now) {
     Set<String> waiting = new HashSet<>(writing);
-    for (List<JobFacts> jobs : seen.jobs().values()) {
+    for (List<JobFacts> jobs : jobsByNode) {
       for (JobFacts job : jobs) {
         if (!job.processed()
             && job.key().nodeWright().equals(nodeWright)

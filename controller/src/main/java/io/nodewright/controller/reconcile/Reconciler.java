@@ -122,7 +122,8 @@ public final class Reconciler {
       SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
       FleetSnapshot seen = reader.read(busy, refusals.current(caches::mayStillBe), told);
       forgetAllBut(seen.nodeWrights().keySet());
-      int room = backlog.room(seen, nodeWright, runner.writingNodes(nodeWright), now);
+      int room =
+          backlog.room(seen.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
       Decision decision = planner.decide(seen, nodeWright, now, memory, room);
       decision.logs().forEach(line -> LOG.atInfo().addKeyValue("nodewright", nodeWright).log(line));
       told.put(nodeWright, decision.told());

@@ -20,11 +20,11 @@ final class Members {
   private static final int MAX_BYTES = 1_250_000;
 
   /// A member's admission time, order number and JSON punctuation.
-  private static final int ENTRY_BYTES = 35;
+  private static final int ENTRY_BYTES = 32;
 
   private final ByName<RolloutNode> scope;
   private final Instant now;
-  private final boolean batched;
+  private boolean nearlyFull;
   private final BitSet places;
   private ByName<Instant> pickedAt;
   private ByName<Integer> order;
@@ -34,15 +34,18 @@ final class Members {
 
   /// @param stored what earlier passes left
   /// @param scope nodes in scope
-  /// @param batched whether batches store their members too
-  Members(Membership stored, ByName<RolloutNode> scope, boolean batched, Instant now) {
-    this.batched = batched;
+  Members(Membership stored, ByName<RolloutNode> scope, Instant now) {
     this.scope = scope;
     this.now = now;
     this.places = new BitSet(scope.size());
     this.pickedAt = ByName.copyOf(stored.pickedAt());
     this.order = ByName.copyOf(stored.order());
     this.offset = stored.orderOffset();
+    this.bytes =
+        stored.batches().values().stream()
+            .flatMap(batch -> batch.currentBatchNodes().stream())
+            .mapToLong(Members::batchBytes)
+            .sum();
   }
 
   /// Entries of nodes that are complete, deleted or out of scope go; each adds one to the offset.
@@ -53,13 +56,15 @@ final class Members {
       if (found[i] >= 0 && scope.value(found[i]).outcome() != Outcome.COMPLETE) {
         kept.add(scope.name(found[i]), pickedAt.value(i)); // equal names in one object: see ByName
         places.set(found[i]);
-        bytes += bytes(found[i]);
+        bytes += memberBytes(pickedAt.name(i));
       } else {
         offset++;
       }
     }
     pickedAt = kept.build();
     order = onlyMembers(order);
+    // Refilling a full status one node at a time would take a megabyte write for each.
+    nearlyFull = bytes > MAX_BYTES * 0.9;
   }
 
   private ByName<Integer> onlyMembers(ByName<Integer> numbers) {
@@ -110,13 +115,16 @@ final class Members {
 
   /// Reserves room in the status for a new member; false if there is none.
   boolean reserve(int node) {
-    bytes += bytes(node);
-    return bytes <= MAX_BYTES;
+    bytes += memberBytes(scope.name(node)) + batchBytes(scope.name(node));
+    return !nearlyFull && bytes <= MAX_BYTES;
   }
 
-  /// Its name is in `nodePriority`, `nodeOrder` and possibly `currentBatchNodes`.
-  private long bytes(int node) {
-    return ENTRY_BYTES + (batched ? 3L : 2L) * scope.name(node).length();
+  private static long memberBytes(String name) {
+    return ENTRY_BYTES + 2L * name.length();
+  }
+
+  private static int batchBytes(String name) {
+    return name.length() + "'',".length();
   }
 
   /// Nodes that [#adoptWorking] made members.

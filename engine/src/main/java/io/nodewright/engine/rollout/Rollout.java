@@ -41,12 +41,7 @@ public final class Rollout {
     this.scope = scope;
     this.selection = selection;
     this.ignoreStops = ignoreStops;
-    this.members =
-        new Members(
-            memory,
-            scope,
-            compartments.byName().values().stream().anyMatch(CompartmentSpec::hasBatches),
-            now);
+    this.members = new Members(memory, scope, now);
   }
 
   /// Runs the engine once.

@@ -1,6 +1,7 @@
 package io.nodewright.sandbox.request;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.net.URI;
 import java.time.Duration;
@@ -53,16 +54,26 @@ public final class ApiRequests {
             .uri(URI.create(client.getMasterUrl().toString()).resolve(path))
             .method(method, contentType, client.getKubernetesSerialization().asJson(body))
             .build();
-    streams.acquireUninterruptibly();
+
     try {
-      HttpResponse<String> response =
-          http.sendAsync(request, String.class).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      HttpResponse<String> response = exchange(request);
       return new Answer(response.code(), response.isSuccessful() ? "" : response.body());
     } catch (ExecutionException | TimeoutException e) {
       return new Answer(UNANSWERED, String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Answer(UNANSWERED, "interrupted");
+    }
+  }
+
+  private HttpResponse<String> exchange(HttpRequest request)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    streams.acquire();
+    try {
+      return client
+          .getHttpClient()
+          .sendAsync(request, String.class)
+          .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     } finally {
       streams.release();
     }

@@ -1,0 +1,28 @@
+package io.nodewright.cli.nodes;
+
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Status;
+
+/// Reads a node's status from the Node, for NodeWrights whose own status omits it for size.
+public final class PublishedNodeStatus {
+
+  private PublishedNodeStatus() {}
+
+  /// The status for the current spec.
+  ///
+  /// @param annotation the node's status annotation
+  /// @param state its package state
+  public static Status of(NodeWrightView nodeWright, String annotation, NodeState state) {
+    Status status = Status.of(annotation).orElse(Status.WAITING);
+    // After a spec change, a node still says "complete" until the operator reaches it.
+    boolean complete =
+        PackageProgress.nodeComplete(
+            state,
+            nodeWright.spec().packages(),
+            nodeWright.deleting(),
+            nodeWright.status().configUpdates());
+    return status == Status.COMPLETE && !complete ? Status.WAITING : status;
+  }
+}

@@ -1,0 +1,82 @@
+package io.nodewright.controller.action;
+
+import static io.nodewright.controller.action.TestActions.aDecision;
+import static io.nodewright.controller.action.TestActions.aList;
+import static io.nodewright.controller.action.TestActions.aNodeWright;
+import static io.nodewright.controller.action.TestActions.anAction;
+import static io.nodewright.controller.action.TestActions.anOwnDecision;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.api.resource.Statuses;
+import io.nodewright.api.v1alpha1.NodeWrightStatus;
+import io.nodewright.controller.TestSchedulers;
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.controller.reconcile.Watchdog;
+import io.nodewright.controller.reconcile.WorkQueue;
+import io.nodewright.engine.action.Action;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What a sequence in flight holds back.
+class RunningSequencesTest {
+
+  private final FakePerformer cluster = new FakePerformer();
+  private final List<Runnable> tasks = new ArrayList<>();
+  private final Scheduler scheduler = TestSchedulers.manual((_, task) -> tasks.add(task), () -> 0);
+  private final ActionRunner runner =
+      new ActionRunner(
+          cluster,
+          scheduler,
+          new WorkQueue(scheduler, new Watchdog(() -> 0, Duration.ofMinutes(1))),
+          e -> fail(e));
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStatusWriteBlocksReconcilesOnlyIfItAdmitsNodes(boolean admits) {
+    Map<String, String> members = admits ? Map.of("n1", "2026-03-04T10:00:00Z") : Map.of();
+    var status =
+        new NodeWrightStatus(
+            "erroring",
+            null,
+            Map.of("n1", "erroring"),
+            null,
+            1,
+            "0/1",
+            "",
+            null,
+            members,
+            null,
+            null,
+            null,
+            null,
+            null);
+
+    runner.startOwn(
+        anOwnDecision(new Action.WriteStatus(aNodeWright(), Statuses.read(status), true)));
+
+    assertEquals(admits, runner.blocksReconcile("tuning"));
+  }
+
+  @Test
+  void aNodeWhoseWritesFailDoesNotHoldBackOthers() {
+    cluster.answers(
+        "denied",
+        () -> {
+          throw new KubernetesClientException("denied", 403, null);
+        });
+    runner.startNodes(aDecision(aList("n1", anAction("denied"))));
+    tasks.removeFirst().run();
+
+    runner.startNodes(aDecision(aList("n1", anAction("denied")), aList("n2", anAction("fine"))));
+
+    assertEquals(Set.of("n2"), runner.writingNodes("tuning"));
+  }
+}
