@@ -293,6 +293,22 @@ class StoryOnServerTest {
     patchStatus("{\"status\": null}");
   }
 
+  @Test
+  void waitingForANodeReadsTheNodeIfTheStatusIsTruncated() {
+    cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE, "status_" + TUNE, "in_progress"));
+    cluster.node("gpu3", Map.of("nodeState_" + TUNE, STATE, "status_" + TUNE, "complete"));
+    assertEquals(
+        0, waitForCompleteNode("StatusTruncated", cluster.tune().getMetadata().getGeneration()));
+
+    assertEquals(
+        0, cluster.run("wait", TUNE, "--node=gpu2", "--for=in_progress", "--timeout=1ms").code());
+    assertEquals(
+        1,
+        cluster.run("wait", TUNE, "--node=gpu3", "--timeout=1ms").code(),
+        "its status predates the spec");
+    patchStatus("{\"status\": null}");
+  }
+
   private int waitForCompleteNode(String condition, long generation) {
     patchStatus(
         """

@@ -65,7 +65,6 @@ public final class Engine {
     return new SlotAllocator(seen, health, now).run(wanted);
   }
 
-  
   private Decision reconcile(
       FleetSnapshot seen, String name, Instant now, PlanMemory memory, int maxStarts) {
     NodeWrightView view = seen.nodeWrights().get(name);

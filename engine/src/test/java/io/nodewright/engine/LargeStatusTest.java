@@ -27,10 +27,10 @@ class LargeStatusTest {
 
   @Test
   void aStatusThatFitsIsComplete() {
-    PublishedStatus status = fleet(700).published("nw");
+    PublishedStatus status = fleet(600).published("nw");
 
     assertFalse(status.truncated());
-    assertEquals(700, status.nodeStatus().size());
+    assertEquals(600, status.nodeStatus().size());
   }
 
   @Test

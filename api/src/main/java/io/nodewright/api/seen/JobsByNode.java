@@ -3,6 +3,7 @@ package io.nodewright.api.seen;
 import io.nodewright.api.job.OwnedAttempt;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.names.ByName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,7 +38,7 @@ public final class JobsByNode {
     if (!stale.isEmpty()) {
       stale.forEach(this::rebuild);
       stale.clear();
-      current = Collections.unmodifiableSortedMap(new TreeMap<>(built));
+      current = ByName.copyOf(built);
     }
     return current;
   }

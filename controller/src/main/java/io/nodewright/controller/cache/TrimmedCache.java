@@ -8,7 +8,7 @@ import io.nodewright.api.seen.Origin;
 import io.nodewright.api.seen.ViewChange;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
-import java.util.Collections;
+import io.nodewright.engine.names.ByName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +69,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   public synchronized SortedMap<String, V> views() {
     SortedMap<String, V> current = views;
     if (current == null) {
-      current = Collections.unmodifiableSortedMap(new TreeMap<>(live));
+      current = ByName.copyOf(live);
       views = current;
     }
     return current;

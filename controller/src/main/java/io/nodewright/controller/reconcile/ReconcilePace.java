@@ -3,12 +3,12 @@ package io.nodewright.controller.reconcile;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// Spaces rounds of reconciles under load: each is followed by a pause four times its duration. A
+/// Spaces rounds of reconciles under load: each is followed by a pause nine times its duration. A
 /// request after an idle period is not delayed.
 final class ReconcilePace {
 
-  /// Rounds take at most a fifth of a core.
-  private static final int SHARE = 5;
+  /// Rounds take at most a tenth of a core.
+  private static final int SHARE = 10;
 
   /// Requests within this time share a round.
   static final Duration SHORTEST = Duration.ofMillis(20);

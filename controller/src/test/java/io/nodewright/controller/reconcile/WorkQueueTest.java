@@ -63,7 +63,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void aRoundThatTookLongIsFollowedAfterFiveTimesAsLong() {
+  void aRoundThatTookLongIsFollowedAfterTenTimesAsLong() {
     queue.wake("a");
     runNext();
     pace.reconcileTook(Duration.ofMillis(30));
@@ -71,7 +71,7 @@ class WorkQueueTest {
     now += Duration.ofMillis(50).toNanos();
     queue.wake("a");
 
-    assertEquals(Duration.ofMillis(150), runNext());
+    assertEquals(Duration.ofMillis(350), runNext());
   }
 
   @Test

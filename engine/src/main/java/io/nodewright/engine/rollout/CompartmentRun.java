@@ -53,7 +53,9 @@ final class CompartmentRun {
   /// @param ignoreStops whether a stopped compartment continues
   Result run(BatchState stored, boolean allAtOnce, boolean ignoreStops) {
     BitSet current = currentBatch(stored);
-    BatchState state = stored.withMembers(names(current));
+    boolean unchanged =
+        members.adopted().isEmpty() && current.cardinality() == stored.currentBatchNodes().size();
+    BatchState state = unchanged ? stored : stored.withMembers(names(current));
     resume(current, size(state));
     boolean ended = population.stream().noneMatch(this::keepsBatchOpen);
     if (ended) {

@@ -56,7 +56,7 @@ final class Transport
     public HttpClient.Builder newBuilder(Config config) {
       // The JDK does not health-check HTTP/2 connections, so one dead connection would fail every
       // request. With HTTP/1.1, a request that times out takes its connection with it.
-      HttpClient jdk = new JdkHttpClientFactory().newBuilder(config).preferHttp11().build();
+      HttpClient jdk = new TunedJdkClient(config).newBuilder(config).preferHttp11().build();
       ClientBuilder builder = new ClientBuilder(this, (JdkHttpClientImpl) jdk);
       HttpClientUtils.applyCommonConfiguration(config, builder, this);
       return builder;

@@ -50,7 +50,8 @@ final class Component {
     // Nothing of this user's environment (proxies, Go's settings) is to reach it.
     builder.environment().clear();
     builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
-    builder.environment().put("GOGC", "200"); // trades memory for CPU
+    builder.environment().put("GOGC", "400"); // trades memory for CPU
+    builder.environment().put("GOMEMLIMIT", "9GiB"); // reached only with thousands of nodes
     process = LinkedProcesses.start(builder);
     Optional<KnownProcess> known = KnownProcess.running(process.pid());
     if (known.isPresent()) {

@@ -154,10 +154,17 @@ public record NodePlan(
         node.record().state().published(),
         started,
         work.verdicts(),
-        node.drain().needed() && slot.holds().open(),
+        podsWanted(node) && slot.holds().open(),
         node.busy() || slot.throttled() ? stillEmitted(node) : work.told(),
         plain(node, slot),
         RequeueAfter.changesAt(node, slot));
+  }
+
+  /// The watch stays open between stages, because reopening it takes a list and a TLS handshake.
+  private static boolean podsWanted(NodeContext node) {
+    return node.drain().needed()
+        || (node.record().cordons()
+            && node.ownJobs().stream().anyMatch(JobFacts::awaitsProcessing));
   }
 
   private static boolean completeAfter(
