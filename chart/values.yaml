@@ -91,6 +91,12 @@ controllerManager:
       packagePullPolicy: Always
       # How long the reconcile loop may stall before the replica gives up leadership and fails its liveness probe. At least 5s.
       reconcileStallTimeout: 2m
+      # Base URL of the Prometheus server that MaintenancePolicy health checks query.
+      prometheusUrl: ""
+      # Secret in the operator's namespace with Prometheus credentials: token, or username and password, and optionally ca.crt.
+      prometheusSecret: ""
+      # Timeout of a health check query. At least 1s.
+      prometheusTimeout: 5s
       # Taint removed once a node's runtime-required packages are complete, as [prefix/]key[=value]:Effect.
       runtimeRequiredTaint: nodewright.nvidia.com=runtime-required:NoSchedule
       # Ignored. Accepted for compatibility with older values files.
@@ -188,13 +194,13 @@ metrics:
       grafana_dashboard: "1"
 
 rbac:
-  # Create a ClusterRole that can read NodeWrights, Skyhooks and DeploymentPolicies.
+  # Create a ClusterRole that can read NodeWrights, Skyhooks, DeploymentPolicies and MaintenancePolicies.
   createSkyhookViewerRole: false
   # Create a ClusterRole that can edit NodeWrights, Skyhooks and DeploymentPolicies.
   createSkyhookEditorRole: false
 
 cleanup:
-  # Before an uninstall, delete all NodeWrights and DeploymentPolicies and wait until they are gone.
+  # Before an uninstall, delete all NodeWrights, DeploymentPolicies and MaintenancePolicies and wait until they are gone.
   enabled: true
   # Timeout of the clean-up hook. Allow time for the packages' uninstall stages.
   jobTimeoutSeconds: 120

@@ -51,6 +51,16 @@ groups:
         annotations:
           summary: 'NodeWright {{ $labels.nodewright_name }} has been in progress for hours without finishing a stage.'
           runbook: docs/operations/alerts.md#nodewrightnotprogressing
+      - alert: NodeWrightMaintenanceHeld
+        expr: |
+          sum by (nodewright_name) (nodewright_waiting_nodes{reason=~"MaintenanceBudget|MaintenanceTopology|MaintenanceHealthCheck|InvalidMaintenancePolicy"}) > 0
+          unless on (nodewright_name) changes(nodewright_package_stage_count[1h]) > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: 'NodeWright {{ $labels.nodewright_name }}: a MaintenancePolicy has held {{ $value }} nodes for over an hour without progress.'
+          runbook: docs/operations/alerts.md#nodewrightmaintenanceheld
       - alert: NodeWrightOperatorDown
         expr: absent(leader_election_master_status{name="3c22c1ae.nvidia.com"} == 1)
         for: 5m

@@ -8,7 +8,7 @@ end=$(($(date +%s) + left))
 timed_out() {
   echo "Timed out waiting for $1 to be deleted:"
   kubectl get "$1" -o 'custom-columns=NAME:.metadata.name,FINALIZERS:.metadata.finalizers,STATUS:.status.status' 2>&1
-  echo "Uninstall stages may need more time. Raise cleanup.jobTimeoutSeconds and uninstall again, or delete the resources yourself and run helm uninstall --no-hooks."
+  echo "Uninstall stages may need more time, or be held by a MaintenancePolicy. Raise cleanup.jobTimeoutSeconds and uninstall again, or delete the resources yourself and run helm uninstall --no-hooks."
   exit 1
 }
 
@@ -42,3 +42,5 @@ remove skyhooks.skyhook.nvidia.com
 remove nodewrights.nodewright.nvidia.com
 remove deploymentpolicies.skyhook.nvidia.com
 remove deploymentpolicies.nodewright.nvidia.com
+# Last, because they also govern uninstall stages.
+remove maintenancepolicies.nodewright.nvidia.com

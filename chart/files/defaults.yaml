@@ -54,6 +54,9 @@ controllerManager:
       packagePriorityClassName: ""
       packagePullPolicy: Always
       reconcileStallTimeout: 2m
+      prometheusUrl: ""
+      prometheusSecret: ""
+      prometheusTimeout: 5s
       runtimeRequiredTaint: nodewright.nvidia.com=runtime-required:NoSchedule
       pauseImage: registry.k8s.io/pause:3.10
 

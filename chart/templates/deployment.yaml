@@ -113,6 +113,10 @@ spec:
               value: {{ $m.env.packagePullPolicy | quote }}
             - name: RECONCILE_STALL_TIMEOUT
               value: {{ $m.env.reconcileStallTimeout | quote }}
+            - name: PROMETHEUS_URL
+              value: {{ $m.env.prometheusUrl | quote }}
+            - name: PROMETHEUS_TIMEOUT
+              value: {{ $m.env.prometheusTimeout | quote }}
             - name: RUNTIME_REQUIRED_TAINT
               value: {{ $m.env.runtimeRequiredTaint | quote }}
             - name: PAUSE_IMAGE
@@ -176,7 +180,17 @@ spec:
             - name: token
               mountPath: /var/run/secrets/kubernetes.io/serviceaccount
               readOnly: true
+            {{- if $m.env.prometheusSecret }}
+            - name: prometheus
+              mountPath: /var/run/secrets/prometheus
+              readOnly: true
+            {{- end }}
       volumes:
+        {{- with $m.env.prometheusSecret }}
+        - name: prometheus
+          secret:
+            secretName: {{ . | quote }}
+        {{- end }}
         - name: tmp
           emptyDir: {}
         - name: token

@@ -3,7 +3,7 @@
 {{- $name := include "nodewright.shortName" (list (include "nodewright.fullname" .) "skyhook-cleanup") -}}
 {{- $verbs := list "get" "list" "watch" "delete" -}}
 {{- $rules := list
-  (dict "apiGroups" (list "nodewright.nvidia.com") "resources" (list "nodewrights" "deploymentpolicies") "verbs" $verbs)
+  (dict "apiGroups" (list "nodewright.nvidia.com") "resources" (list "nodewrights" "deploymentpolicies" "maintenancepolicies") "verbs" $verbs)
   (dict "apiGroups" (list "skyhook.nvidia.com") "resources" (list "skyhooks" "deploymentpolicies") "verbs" $verbs) -}}
 {{ include "nodewright.hookAccount" (dict "context" . "name" $name "hook" "pre-delete" "weight" -10 "clusterRules" $rules "rules" (list)) }}
 ---

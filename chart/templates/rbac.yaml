@@ -40,8 +40,11 @@ rules:
     resources: [nodewrights/finalizers]
     verbs: [update]
   - apiGroups: [nodewright.nvidia.com]
-    resources: [deploymentpolicies]
+    resources: [deploymentpolicies, maintenancepolicies]
     verbs: [get, list, watch]
+  - apiGroups: [nodewright.nvidia.com]
+    resources: [maintenancepolicies/status]
+    verbs: [patch]
   {{- if $v.legacy.enabled }}
   # Migration: read legacy objects, remove the Skyhook operator's finalizer, create the mirrors.
   - apiGroups: [skyhook.nvidia.com]
@@ -217,6 +220,10 @@ rules:
   - apiGroups: [nodewright.nvidia.com]
     resources: [nodewrights/status]
     verbs: [get]
+  # Read-only even for editors, whose rollouts these policies limit.
+  - apiGroups: [nodewright.nvidia.com]
+    resources: [maintenancepolicies]
+    verbs: [get, list, watch]
   - apiGroups: [skyhook.nvidia.com]
     resources: [skyhooks, deploymentpolicies]
     verbs: {{ toJson $role.verbs }}

@@ -73,3 +73,17 @@ webhooks:
         operations: [CREATE, UPDATE, DELETE]
         resources: [deploymentpolicies]
         scope: "*"
+  - name: validate-maintenancepolicy.nvidia.com
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    failurePolicy: Fail
+    matchPolicy: Equivalent
+    timeoutSeconds: 10
+    clientConfig:
+      service: {name: ${service}, namespace: ${namespace}, path: /validate-nodewright-nvidia-com-v1alpha1-maintenancepolicy, port: 443}
+    rules:
+      - apiGroups: [nodewright.nvidia.com]
+        apiVersions: [v1alpha1]
+        operations: [CREATE, UPDATE]
+        resources: [maintenancepolicies]
+        scope: "*"

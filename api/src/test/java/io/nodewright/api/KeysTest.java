@@ -39,6 +39,9 @@ class KeysTest {
       nodewright.nvidia.com/nodeState_
       nodewright.nvidia.com/nodewright
       nodewright.nvidia.com/operator
+      nodewright.nvidia.com/override-limits
+      nodewright.nvidia.com/override-reason
+      nodewright.nvidia.com/override-until
       nodewright.nvidia.com/package
       nodewright.nvidia.com/packages
       nodewright.nvidia.com/pause

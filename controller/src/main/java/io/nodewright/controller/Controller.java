@@ -8,9 +8,13 @@ import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.cache.InitialSync;
 import io.nodewright.controller.cache.JobReads;
 import io.nodewright.controller.cache.LiveReads;
+import io.nodewright.controller.cache.MaintenancePolicyCache;
 import io.nodewright.controller.cache.MissingObjects;
 import io.nodewright.controller.cache.PodCaches;
 import io.nodewright.controller.cache.SnapshotReader;
+import io.nodewright.controller.maintenance.HealthMonitor;
+import io.nodewright.controller.maintenance.MaintenanceLoop;
+import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.port.WriteFence;
@@ -23,7 +27,9 @@ import io.nodewright.controller.reconcile.ReconcileHooks;
 import io.nodewright.controller.reconcile.Reconciler;
 import io.nodewright.controller.reconcile.Watchdog;
 import io.nodewright.controller.reconcile.WorkQueue;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +51,8 @@ public final class Controller {
   private final EventWriter events;
   private final ActionRunner runner;
   private final Reconciler reconciler;
+  private final MaintenancePolicyCache policies;
+  private final MaintenanceLoop maintenance;
   private volatile boolean synced;
   private volatile boolean stopping;
 
@@ -57,6 +65,7 @@ public final class Controller {
       WriteFence fence,
       ControllerSettings settings,
       Planner planner,
+      HealthProbe probe,
       ReconcileHooks hooks) {
     this.api = api;
     this.fence = fence;
@@ -75,18 +84,29 @@ public final class Controller {
         new ActionPerformer(
             api, scheduler, caches, pods, refusals, settings.jobs(), statuses, events);
     runner = new ActionRunner(performer, scheduler, queue, hooks::internalError);
+    policies = new MaintenancePolicyCache(api, scheduler, fence::term, this::enqueueAll);
+    SnapshotReader reader = new SnapshotReader(settings.engine(), caches, pods, policies);
+    maintenance =
+        new MaintenanceLoop(
+            scheduler,
+            policies,
+            new HealthMonitor(api, scheduler, caches, probe, queue),
+            () -> active() ? Optional.of(reader.withoutPods(runner.busyNodes())) : Optional.empty(),
+            events,
+            hooks::internalError);
     reconciler =
         new Reconciler(
             planner,
             new Backlog(settings.maxBacklog()),
             caches,
-            new SnapshotReader(settings.engine(), caches, pods),
+            reader,
             runner,
             refusals,
             pods,
             events,
             statuses,
             hooks,
+            maintenance::decided,
             queue,
             watchdog,
             this::active,
@@ -116,6 +136,7 @@ public final class Controller {
   /// Call it each time the fence opens. Reconciles resume once the last leader's Jobs are cached.
   public void startedLeading() {
     initialSync.begin();
+    policies.startedLeading();
   }
 
   /// Reconciles a NodeWright without blocking, and returns when to requeue it, if at all.
@@ -123,14 +144,15 @@ public final class Controller {
     return reconciler.reconcile(nodeWright);
   }
 
-  /// Requests a reconcile of every NodeWright.
+  /// Requests a reconcile of every NodeWright and MaintenancePolicy.
   public void enqueueAll() {
+    maintenance.wake();
     queue.wakeAll();
   }
 
   /// Whether this replica leads and knows enough of the cluster to decide.
   public boolean active() {
-    return synced && !stopping && fence.isOpen() && initialSync.done();
+    return synced && !stopping && fence.isOpen() && initialSync.done() && policies.synced();
   }
 
   /// Whether the reconcile loop is idle or making progress.
@@ -141,6 +163,11 @@ public final class Controller {
   /// The caches. Whoever else writes to the cluster must store the responses here.
   public Caches caches() {
     return caches;
+  }
+
+  /// The MaintenancePolicies; none unless this replica is active.
+  public List<MaintenancePolicyView> maintenancePolicies() {
+    return active() ? List.copyOf(policies.views().values()) : List.of();
   }
 
   /// The depth of each queue, by its name in the `workqueue_depth` metric.

@@ -21,6 +21,9 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.ConfigMapView;
@@ -44,6 +47,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -76,6 +80,9 @@ public final class TestFleet {
       new TreeMap<>(Comparator.comparing(JobKey::toString));
   private final SortedMap<JobKey, SortedMap<String, String>> configOfJobs =
       new TreeMap<>(Comparator.comparing(JobKey::toString));
+  private final SortedMap<String, MaintenancePolicyView> maintenance = new TreeMap<>();
+  private final SortedMap<String, List<String>> slotsWanted = new TreeMap<>();
+  private final SortedMap<String, HealthFacts> health = new TreeMap<>();
   private final PlanMemory memory = new PlanMemory();
   private Instant now = Fixtures.START;
   private EngineSettings settings = Fixtures.settings();
@@ -149,6 +156,20 @@ public final class TestFleet {
     return this;
   }
 
+  TestFleet maintenance(MaintenancePolicyView policy) {
+    maintenance.put(policy.name(), policy);
+    return this;
+  }
+
+  TestFleet health(String policy, HealthFacts facts) {
+    health.put(policy, facts);
+    return this;
+  }
+
+  SortedMap<String, MaintenanceSlot> slots(String policy) {
+    return Objects.requireNonNull(maintenance.get(policy)).status().slots();
+  }
+
   public TestFleet withoutPolicy(String name) {
     policies.remove(name);
     return this;
@@ -182,6 +203,7 @@ public final class TestFleet {
           last, later.lookingAgainAt(last.lookAgainAt()), "the decision until its deadline");
     }
     told.put(nodeWright, last.told());
+    slotsWanted.put(nodeWright, last.slotsWanted());
     taken.clear();
     for (Action action : all(last)) {
       if (leftToLive-- == 0) {
@@ -226,6 +248,9 @@ public final class TestFleet {
       for (String name : List.copyOf(nodeWrights.keySet())) {
         quiet &= pass(name).quiet();
       }
+      var updates = Engine.allocate(snapshot(), slotsWanted, health, now).updates();
+      updates.forEach(this::maintenance);
+      quiet &= updates.isEmpty();
       if (quiet) {
         return this;
       }
@@ -333,7 +358,8 @@ public final class TestFleet {
         new HashMap<>(refusals),
         new TreeMap<>(busy),
         pods.seenOn(nodes.keySet(), nodeWrights.values()),
-        new TreeMap<>(told));
+        new TreeMap<>(told),
+        new TreeMap<>(maintenance));
   }
 
   public Decision last() {

@@ -17,6 +17,7 @@ import io.nodewright.operator.admission.RecordedOnNodes;
 import io.nodewright.operator.admission.Webhooks;
 import io.nodewright.operator.certificates.CertificateIdentity;
 import io.nodewright.operator.certificates.CertificateTimes;
+import io.nodewright.operator.checks.HealthChecks;
 import io.nodewright.operator.connection.Connection;
 import io.nodewright.operator.health.Probes;
 import io.nodewright.operator.leadership.FencedClient;
@@ -96,6 +97,7 @@ final class OperatorProcess {
                 settings.stallTimeout(),
                 Engine.MAX_BACKLOG),
             new Engine()::decide,
+            new HealthChecks(settings.prometheus()),
             new Hooks());
     Caches caches = controller.caches();
     metrics =
@@ -117,6 +119,7 @@ final class OperatorProcess {
                 controller::enqueueAll));
     loop = new ReconcileLoop(client, controller);
     controller.queueDepths().forEach(metrics::watchQueue);
+    metrics.watchPolicies(controller::maintenancePolicies);
     leading = leading(instance);
   }
 

@@ -63,6 +63,23 @@ final class GroupCommand {
     }
   }
 
+  /// `maintenance-policy`.
+  @Command(
+      name = "maintenance-policy",
+      description = "Override a MaintenancePolicy in an emergency.",
+      customSynopsis = "${ROOT-COMMAND-NAME} maintenance-policy <command> [flags]",
+      footer = {
+        "",
+        "Examples:",
+        "  kubectl nodewright maintenance-policy override gpu --for 2h --reason hotfix",
+        "  kubectl nodewright maintenance-policy override gpu --clear"
+      })
+  static final class OfMaintenance extends Shown {
+    OfMaintenance(Session session) {
+      super(session);
+    }
+  }
+
   /// `lifecycle`.
   @Command(
       name = "lifecycle",

@@ -52,6 +52,11 @@ public final class Tree {
     all.put("update-state", () -> new CommandLine(new UpdateStateCommand(session)));
     all.put("deployment-policy", () -> policies(session));
     all.put("dp", () -> policies(session));
+    all.put(
+        "maintenance-policy",
+        () ->
+            new CommandLine(new GroupCommand.OfMaintenance(session))
+                .addSubcommand(new OverrideCommand(session)));
     all.put("node", () -> nodes(session));
     all.put("package", () -> packages(session, words));
     all.put("lifecycle", () -> verbs(session));

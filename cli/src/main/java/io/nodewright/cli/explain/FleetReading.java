@@ -36,8 +36,10 @@ import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.PodsSeen;
 import io.nodewright.engine.snapshot.PolicyView;
+import io.nodewright.engine.status.HeldNodes;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +88,7 @@ final class FleetReading {
         new TreeMap<>(),
         new PodsSeen(new TreeMap<>(), guarded(nodeWrights), new TreeMap<>()),
         new TreeMap<>(),
-        maintenancePolicies());
+        maintenancePolicies(nodeWrights.values()));
   }
 
   /// With a wrong agent image every failed Job would look outdated and about to be retried.
@@ -252,8 +254,10 @@ final class FleetReading {
     return path + "?labelSelector=" + ApiServer.encoded(label);
   }
 
-  /// Older installations lack the CRD, and older roles the permission.
-  private SortedMap<String, MaintenancePolicyView> maintenancePolicies() {
+  /// Older installations lack the CRD, and older roles the permission. That is an error only while
+  /// a policy holds a rollout, because the explanation would then be wrong.
+  private SortedMap<String, MaintenancePolicyView> maintenancePolicies(
+      Collection<NodeWrightView> nodeWrights) {
     SortedMap<String, MaintenancePolicyView> policies = new TreeMap<>();
     try {
       api.list(
@@ -262,7 +266,11 @@ final class FleetReading {
               each -> Optional.of(MaintenancePolicies.view(each)))
           .forEach(view -> policies.put(view.name(), view));
     } catch (ApiFailure e) {
-      if (!e.notFound() && !e.forbidden()) {
+      boolean held =
+          nodeWrights.stream()
+              .flatMap(each -> HeldNodes.of(each.status()).waits().stream())
+              .anyMatch(wait -> wait.reason().name().startsWith("MAINTENANCE_"));
+      if (!e.notFound() && (held || !e.forbidden())) {
         throw e;
       }
     }

@@ -14,6 +14,7 @@ class ReferencePagesTest {
   void customResources() throws IOException {
     assertCurrent("nodewright.md", CrdReference.render("nodewrights"));
     assertCurrent("deploymentpolicy.md", CrdReference.render("deploymentpolicies"));
+    assertCurrent("maintenancepolicy.md", CrdReference.render("maintenancepolicies"));
   }
 
   @Test

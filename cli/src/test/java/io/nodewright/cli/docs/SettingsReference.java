@@ -25,12 +25,20 @@ final class SettingsReference {
   /// Variables without a Helm value of their own.
   private static final Map<String, String> DESCRIPTIONS =
       Map.of(
-          "AGENT_IMAGE", "Agent image. The chart builds it from `controllerManager.manager.agent`.",
-          "DEFAULT_INTERVAL", "Resync interval of an idle NodeWright.",
-          "NAMESPACE", "Namespace of Jobs, ConfigMaps and the Lease.",
-          "RECONCILE_STALL_TIMEOUT", "How long reconciles may stall before liveness fails.",
-          "WEBHOOK_CERTIFICATES", "Who issues the webhook certificate: `operator` or `external`.",
-          "WEBHOOK_PORT", "Address of the admission webhooks.");
+          "AGENT_IMAGE",
+          "Agent image. The chart builds it from `controllerManager.manager.agent`.",
+          "DEFAULT_INTERVAL",
+          "Resync interval of an idle NodeWright.",
+          "NAMESPACE",
+          "Namespace of Jobs, ConfigMaps and the Lease.",
+          "PROMETHEUS_CREDENTIALS_DIR",
+          "Where the chart mounts `env.prometheusSecret`.",
+          "RECONCILE_STALL_TIMEOUT",
+          "How long reconciles may stall before liveness fails.",
+          "WEBHOOK_CERTIFICATES",
+          "Who issues the webhook certificate: `operator` or `external`.",
+          "WEBHOOK_PORT",
+          "Address of the admission webhooks.");
 
   private SettingsReference() {}
 

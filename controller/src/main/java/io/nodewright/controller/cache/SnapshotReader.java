@@ -4,6 +4,7 @@ import io.nodewright.api.seen.WatchedPods;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.PodsSeen;
 import io.nodewright.engine.snapshot.Refusal;
 import java.util.Map;
 import java.util.SortedMap;
@@ -15,9 +16,12 @@ public final class SnapshotReader {
   private final EngineSettings settings;
   private final Caches caches;
   private final WatchedPods pods;
+  private final MaintenancePolicyCache policies;
 
   /// Reads nothing yet.
-  public SnapshotReader(EngineSettings settings, Caches caches, WatchedPods pods) {
+  public SnapshotReader(
+      EngineSettings settings, Caches caches, WatchedPods pods, MaintenancePolicyCache policies) {
+    this.policies = policies;
     this.pods = pods;
     this.settings = settings;
     this.caches = caches;
@@ -33,6 +37,19 @@ public final class SnapshotReader {
       Map<JobKey, Refusal> refusals,
       Map<String, SortedMap<String, String>> told) {
     pods.guard(caches.nodeWrights().views().values());
+    return snapshot(busyNodes, refusals, pods.seen(), told);
+  }
+
+  /// Takes a snapshot for slot allocation, which needs no pods. Safe beside a running reconcile.
+  public FleetSnapshot withoutPods(SortedMap<String, String> busyNodes) {
+    return snapshot(busyNodes, Map.of(), PodsSeen.NONE, Map.of());
+  }
+
+  private FleetSnapshot snapshot(
+      SortedMap<String, String> busyNodes,
+      Map<JobKey, Refusal> refusals,
+      PodsSeen podsSeen,
+      Map<String, SortedMap<String, String>> told) {
     return new FleetSnapshot(
         settings,
         caches.nodes().views(),
@@ -43,7 +60,8 @@ public final class SnapshotReader {
         caches.metadata().views(),
         refusals,
         busyNodes,
-        pods.seen(),
-        new TreeMap<>(told));
+        podsSeen,
+        new TreeMap<>(told),
+        policies.views());
   }
 }

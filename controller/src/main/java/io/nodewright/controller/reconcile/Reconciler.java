@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +45,7 @@ public final class Reconciler {
   private final OrphanEvents orphans;
   private final StatusWriter statuses;
   private final ReconcileHooks hooks;
+  private final Consumer<Decision> slotRequests;
   private final ReconcilePace pace;
   private final Watchdog watchdog;
   private final BooleanSupplier mayDecide;
@@ -65,6 +67,7 @@ public final class Reconciler {
       EventWriter events,
       StatusWriter statuses,
       ReconcileHooks hooks,
+      Consumer<Decision> slotRequests,
       WorkQueue queue,
       Watchdog watchdog,
       BooleanSupplier mayDecide,
@@ -80,6 +83,7 @@ public final class Reconciler {
     this.orphans = new OrphanEvents(events::record, clock);
     this.statuses = statuses;
     this.hooks = hooks;
+    this.slotRequests = slotRequests;
     this.pace = queue.pace();
     this.watchdog = watchdog;
     this.mayDecide = mayDecide;
@@ -137,6 +141,7 @@ public final class Reconciler {
         runner.startOwn(decision);
       }
       hooks.decided(seen, decision);
+      slotRequests.accept(decision);
       bugs.remove(nodeWright);
       Duration pause = Duration.between(now, decision.lookAgainAt());
       return pause.compareTo(ReconcilePace.SHORTEST) < 0 ? ReconcilePace.SHORTEST : pause;

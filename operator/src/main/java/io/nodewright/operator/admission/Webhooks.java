@@ -52,7 +52,9 @@ public final class Webhooks implements AutoCloseable {
             PATH.formatted("mutate", "deploymentpolicy"),
             request -> AdmissionAnswer.adding(PolicyDefaults.missing(request.object())),
             PATH.formatted("validate", "deploymentpolicy"),
-            new PolicyValidation(lookUps::usersOf)));
+            new PolicyValidation(lookUps::usersOf),
+            PATH.formatted("validate", "maintenancepolicy"),
+            new MaintenanceValidation()));
     server = new AdmissionServer(at, served.context(), routes);
     keeper = new CertificateKeeper(client, identity, times, source, served, Clock.systemUTC());
     keeper.start();

@@ -1,6 +1,7 @@
 package io.nodewright.operator.metrics;
 
 import io.nodewright.engine.Decision;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -11,11 +12,13 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// All that this process can be asked for: what reconciles said of NodeWrights, and how the process
 /// itself is.
@@ -76,6 +79,11 @@ public final class OperatorMetrics {
   /// @param depth how much waits, or is being done
   public void watchQueue(String name, IntSupplier depth) {
     queues.put(name, depth);
+  }
+
+  /// Publishes the status of these MaintenancePolicies from now on.
+  public void watchPolicies(Supplier<List<MaintenancePolicyView>> policies) {
+    new MaintenanceMetrics(registry, policies).register();
   }
 
   /// Adds what the JVM knows of itself; it takes a moment.

@@ -70,6 +70,15 @@ public final class NeededGrants {
         "owner references cannot be set on Jobs and ConfigMaps",
         "update");
     cluster(OURS, "deploymentpolicies", "nothing is rolled out", "get", "list", "watch");
+    cluster(
+        OURS,
+        "maintenancepolicies",
+        "MaintenancePolicies are not enforced",
+        "get",
+        "list",
+        "watch");
+    cluster(
+        OURS, "maintenancepolicies/status", "nodes under a MaintenancePolicy get no slot", "patch");
     String metrics = "metrics requests are denied";
     cluster("authentication.k8s.io", "tokenreviews", metrics, "create");
     cluster("authorization.k8s.io", "subjectaccessreviews", metrics, "create");

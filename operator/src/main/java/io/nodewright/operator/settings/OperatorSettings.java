@@ -40,6 +40,7 @@ import java.util.SortedMap;
 /// @param packagePriorityClass PriorityClass of package and interrupt pods; empty for none
 /// @param packagePullPolicy pull policy of the package and agent images in stage pods
 /// @param stallTimeout how long the reconcile loop may stall before the liveness probe fails
+/// @param prometheus the server that health checks query
 /// @param effective each variable with the text that holds, for the log; there are no secrets
 /// @param warnings what was set and is not read
 public record OperatorSettings(
@@ -72,6 +73,7 @@ public record OperatorSettings(
     String packagePriorityClass,
     String packagePullPolicy,
     Duration stallTimeout,
+    PrometheusSettings prometheus,
     SortedMap<String, String> effective,
     List<String> warnings) {
 
@@ -155,6 +157,7 @@ public record OperatorSettings(
         from.read("PACKAGE_PRIORITY_CLASS_NAME", "", Rules::objectNameOrNone),
         from.read("PACKAGE_PULL_POLICY", "Always", Rules::pullPolicy),
         from.read("RECONCILE_STALL_TIMEOUT", "2m", text -> Rules.duration(text, "5s", "2m")),
+        PrometheusSettings.read(from),
         from.effective(),
         warnings);
   }

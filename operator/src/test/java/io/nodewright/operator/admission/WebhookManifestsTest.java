@@ -53,7 +53,10 @@ class WebhookManifestsTest {
                 + "nodewright [CREATE, UPDATE] nodewrights",
             "nw-validating-webhook validate-deploymentpolicy.nvidia.com ns/hooks/validate"
                 + PATH
-                + "deploymentpolicy [CREATE, UPDATE, DELETE] deploymentpolicies"),
+                + "deploymentpolicy [CREATE, UPDATE, DELETE] deploymentpolicies",
+            "nw-validating-webhook validate-maintenancepolicy.nvidia.com ns/hooks/validate"
+                + PATH
+                + "maintenancepolicy [CREATE, UPDATE] maintenancepolicies"),
         entries);
   }
 

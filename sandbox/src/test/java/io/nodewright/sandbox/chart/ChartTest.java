@@ -86,6 +86,7 @@ class ChartTest {
             "ClusterRoleBinding %s-skyhook-cleanup",
             "ClusterRoleBinding %s-webhook-cleanup",
             "CustomResourceDefinition deploymentpolicies.nodewright.nvidia.com",
+            "CustomResourceDefinition maintenancepolicies.nodewright.nvidia.com",
             "CustomResourceDefinition nodewrights.nodewright.nvidia.com",
             "CustomResourceDefinition deploymentpolicies.skyhook.nvidia.com",
             "CustomResourceDefinition skyhooks.skyhook.nvidia.com",
@@ -152,6 +153,11 @@ class ChartTest {
             pod(),
             pod("/containers/0/imagePullPolicy"),
             "Never"),
+        at(
+            "controllerManager.manager.env.prometheusSecret=s",
+            pod(),
+            pod("/volumes/0/secret/secretName"),
+            "s"),
         env("imagePullSecret=pull", "IMAGE_PULL_SECRET", "pull"),
         env("webhook.enable=false", "ENABLE_WEBHOOKS", "false"),
         env("webhook.secretName=s", "WEBHOOK_SECRET_NAME", "s"),
@@ -468,6 +474,7 @@ class ChartTest {
         List.of(
             "nodewrights.nodewright",
             "deploymentpolicies.nodewright",
+            "maintenancepolicies.nodewright",
             "skyhooks.skyhook",
             "deploymentpolicies.skyhook")) {
       String file = name + ".nvidia.com.yaml";

@@ -238,7 +238,7 @@ class HooksTest {
   }
 
   private void assertLeftBehind() {
-    for (String kind : List.of("nodewrights", "deploymentpolicies")) {
+    for (String kind : List.of("nodewrights", "deploymentpolicies", "maintenancepolicies")) {
       assertNotNull(
           sandbox
               .client()

@@ -48,8 +48,18 @@ class VersionMatrixTest {
       assertEquals(version.gitVersion(), sandbox.client().getKubernetesVersion().getGitVersion());
       RebootRollout rollout = new RebootRollout(sandbox);
 
+      sandbox.apply(
+          """
+          apiVersion: nodewright.nvidia.com/v1alpha1
+          kind: MaintenancePolicy
+          metadata: {name: all}
+          spec: {maxUnavailable: 2, soak: 1h, topology: {key: zone}}
+          """);
       rollout.start();
       rollout.finish();
+      String policies = kubectl(sandbox, "get", "maintenancepolicies");
+      assertTrue(
+          policies.contains("node-0 (reboot, ") && policies.contains("node-1 (reboot, "), policies);
 
       assertWebhookDenies(sandbox);
       assertRunsWithChartRbac(sandbox);

@@ -46,12 +46,26 @@ class AlertsTest {
         "nodewright_rollout_should_stop{nodewright_name=\"tuning\",policy_name=\"p\","
             + "compartment_name=\"gpu\",strategy=\"fixed\"}";
     String lead = "leader_election_master_status{name=\"%s\",pod=\"%s\"}";
+    String held = "nodewright_waiting_nodes{nodewright_name=\"tuning\",reason=\"%s\"}";
     String ours = "3c22c1ae.nvidia.com";
     return Stream.of(
         row("NodeWrightNodesErroring", nodes.formatted("erroring"), "2x600", "6m", true),
         row("NodeWrightNodesErroring", nodes.formatted("erroring"), "2x600", "4m", false),
         row("NodeWrightNodesErroring", nodes.formatted("erroring"), "0x600", "30m", false),
         row("NodeWrightNodesErroring", nodes.formatted("blocked"), "2x600", "30m", false),
+        row("NodeWrightMaintenanceHeld", held.formatted("MaintenanceBudget"), "3x600", "61m", true),
+        row(
+            "NodeWrightMaintenanceHeld",
+            held.formatted("MaintenanceBudget"),
+            "3x600",
+            "59m",
+            false),
+        row(
+            "NodeWrightMaintenanceHeld",
+            held.formatted("MaintenanceWindow"),
+            "3x600",
+            "61m",
+            false),
         row("NodeWrightRolloutStopped", stop, "1x600", "2m", true),
         row("NodeWrightRolloutStopped", stop, "0x600", "30m", false),
         row("NodeWrightBlocked", whole.formatted("blocked"), "1x600", "31m", true),

@@ -3,6 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
+import io.nodewright.api.maintenance.MaintenancePolicies;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.api.value.Absent;
@@ -13,6 +14,7 @@ import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
@@ -153,7 +155,8 @@ final class Budget implements Invariant {
             || moment.possible(Fact.tainted(name))
             || (moment.possible(Fact.lost(name)) && !begun(state, view, node))
             || moment.possible(Fact.unreadable(view.name(), name))
-            || nameTaken(moment, view, node);
+            || nameTaken(moment, view, node)
+            || mayAwaitMaintenance(state, view, node);
     boolean failedForGood =
         state.entries(node, view.name()).values().stream()
             .anyMatch(
@@ -173,6 +176,21 @@ final class Budget implements Invariant {
         && !through(state, view, node)
         && !Order.maybeClosed(moment, view, node)
         && moment.known(Fact.incomplete(view.name(), name));
+  }
+
+  /// Batches skip a node that a MaintenancePolicy holds, which it can until a stage has begun.
+  private static boolean mayAwaitMaintenance(ClusterState state, NodeWrightView view, Node node) {
+    return state.server().list(Kind.MAINTENANCE_POLICY).stream()
+        .map(MaintenancePolicies::view)
+        .filter(
+            policy ->
+                policy.spec().nodeSelector().matches(Absent.map(node.getMetadata().getLabels())))
+        .map(policy -> policy.status().slots().get(node.getMetadata().getName()))
+        .anyMatch(
+            slot ->
+                slot == null
+                    || slot.phase() != MaintenanceSlot.Phase.WORKING
+                    || !slot.nodeWright().equals(view.name()));
   }
 
   /// Where somebody else's object has the name of a Job that the node needs, it is blocked, until

@@ -44,6 +44,7 @@ public final class Invariants {
             new Budget(Lag.clock(scenario)),
             new MembersWork(),
             new CordonsWithinBudget(),
+            new MaintenanceLimits(scenario),
             new ReadyMeansDone(hosts),
             new NodeOrder(),
             new StopsStay(),

@@ -2,11 +2,13 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.nodewright.api.value.Absent;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.ordering.Sequencing;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -106,7 +108,13 @@ final class Order implements Invariant {
     if (other.disabled()) {
       return Optional.empty();
     }
+    // A cordoned node under a MaintenancePolicy passes barriers, to free its slot.
+    boolean passes =
+        !state.server().list(Kind.MAINTENANCE_POLICY).isEmpty()
+            && node.getSpec() != null
+            && Absent.flag(node.getSpec().getUnschedulable(), false);
     return held(moment, other, subject, node)
+        .filter(name -> !passes || name.equals(node.getMetadata().getName()))
         .filter(name -> moment.knewLatest("Node", name))
         .filter(name -> moment.known(Fact.holdsBack(other.name(), name)))
         .findFirst()

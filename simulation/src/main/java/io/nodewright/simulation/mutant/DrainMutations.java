@@ -187,6 +187,7 @@ final class DrainMutations {
         seen.refusals(),
         seen.busyNodes(),
         pods,
-        seen.told());
+        seen.told(),
+        seen.maintenancePolicies());
   }
 }

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.nodewright.api.seen.LeftPods;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
@@ -119,6 +120,9 @@ final class MutantApi implements KubeApi {
   private boolean dropsTest(Ref<?> ref, String path) {
     if (ref.type() == Node.class) {
       return off(path.equals("/metadata/uid") ? Safeguard.NODE_UID : Safeguard.NODE_PRECONDITION);
+    }
+    if (ref.type() == MaintenancePolicy.class) {
+      return off(Safeguard.SLOT_VERSION);
     }
     return ref.type() == NodeWright.class
         && path.equals("/metadata/resourceVersion")

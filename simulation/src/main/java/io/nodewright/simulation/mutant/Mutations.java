@@ -115,7 +115,8 @@ final class Mutations {
         seen.refusals(),
         seen.busyNodes(),
         seen.pods(),
-        seen.told());
+        seen.told(),
+        seen.maintenancePolicies());
   }
 
   private static Decision without(Decision decision, Predicate<Action> left) {
@@ -198,6 +199,7 @@ final class Mutations {
         decision.logs(),
         decision.lookAgainAt(),
         decision.podsWanted(),
-        decision.told());
+        decision.told(),
+        decision.slotsWanted());
   }
 }

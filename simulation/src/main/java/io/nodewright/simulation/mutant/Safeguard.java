@@ -73,6 +73,14 @@ public enum Safeguard {
   BATCH_SIZE("batch-size"),
   /// A cordoned node keeps its budget slot when another controller taints it.
   SLOT_KEPT("slot-kept"),
+  /// A MaintenancePolicy limits the unavailable nodes of all NodeWrights together.
+  SHARED_BUDGET("shared-budget"),
+  /// A MaintenancePolicy limits the zones that are disrupted at once.
+  TOPOLOGY("topology"),
+  /// Disruptions start only in a maintenance window.
+  WINDOWS("windows"),
+  /// Slots are stored by compare-and-swap.
+  SLOT_VERSION("slot-version"),
   /// `Ready` waits for a changed configMap to reach the hosts.
   READY_AFTER_CONFIG("ready-after-config"),
   /// A status that is stored already is not written again.

@@ -66,6 +66,7 @@ final class OperatorProcess implements ReconcileHooks {
             new ControllerSettings(
                 settings.engine(), settings.jobs(), instance, STALL_TIMEOUT, MAX_BACKLOG),
             safeguards.planner(),
+            new SimulatedProbe(),
             this);
   }
 

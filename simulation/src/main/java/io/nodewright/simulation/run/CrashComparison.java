@@ -59,7 +59,7 @@ final class CrashComparison {
       Findings.Violation first = hit.findings().violations().getFirst();
       findings.violated(ID, first.at(), what + ": " + first.id() + " " + first.sentence());
     } else if (!difference.isEmpty()) {
-      findings.violated(ID, World.BEGIN, what + " ends otherwise: " + difference);
+      findings.violated(ID, scenario.begin(), what + " ends otherwise: " + difference);
     }
   }
 }

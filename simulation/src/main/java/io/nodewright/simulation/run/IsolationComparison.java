@@ -59,7 +59,7 @@ final class IsolationComparison {
       if (other == null || other.minus(at).compareTo(SAME) > 0) {
         findings.violated(
             ID,
-            World.BEGIN.plus(at),
+            scenario.begin().plus(at),
             "%s is complete after %s, with %s sick after %s".formatted(pair, at, sick, other));
       }
     }

@@ -1,5 +1,6 @@
 package io.nodewright.simulation.run;
 
+import io.nodewright.api.value.Absent;
 import io.nodewright.engine.Decision;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.invariant.Convergence;
@@ -13,9 +14,12 @@ import io.nodewright.simulation.operator.Writer;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -83,13 +87,16 @@ public final class Run {
 
   private Outcome run() {
     try {
+      observer.began(scenario.begin());
       world.begin();
       for (Disturbance each : scenario.disturbances()) {
         schedule(each);
       }
-      Instant calm = World.BEGIN.plus(scenario.calm());
+      Instant calm = scenario.begin().plus(scenario.calm());
       world.queue().at(calm.plusMillis(1), "calm", this::calm);
-      if (runUntil(calm.plusMillis(2)) && settles(calm)) {
+      if (runUntil(calm.plusMillis(2))
+          && settles(
+              Collections.max(List.of(calm, scenario.maintenance().night().lastOpening())))) {
         staysQuiet();
       }
     } catch (RuntimeException bug) {
@@ -112,7 +119,7 @@ public final class Run {
       world
           .queue()
           .at(
-              World.BEGIN.plus(act.from()),
+              scenario.begin().plus(act.from()),
               "user action",
               () -> {
                 boolean done = world.users().perform(act.action());
@@ -158,7 +165,7 @@ public final class Run {
       if (!runUntil(look)) {
         return false;
       }
-      Optional<String> missing = convergence.missing();
+      Optional<String> missing = convergence.missing().or(this::slotInUse);
       if (missing.isEmpty()) {
         return true;
       }
@@ -175,6 +182,15 @@ public final class Run {
         world.calmAgain();
       }
     }
+  }
+
+  private Optional<String> slotInUse() {
+    return world.cluster().server().list(Kind.MAINTENANCE_POLICY).stream()
+        .filter(
+            policy ->
+                policy.getStatus() != null && !Absent.map(policy.getStatus().slots()).isEmpty())
+        .map(policy -> "slots are still in use: " + policy.getStatus().slotSummary())
+        .findFirst();
   }
 
   private void staysQuiet() {

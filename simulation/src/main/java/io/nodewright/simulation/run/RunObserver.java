@@ -14,6 +14,13 @@ public class RunObserver {
 
   private long fingerprint = 0xCBF2_9CE4_8422_2325L;
 
+  private Instant begin = Instant.EPOCH;
+
+  /// The run begins.
+  void began(Instant at) {
+    begin = at;
+  }
+
   /// A change was stored.
   void changed(Change<?> change) {
     mix(change.at().toEpochMilli());
@@ -43,8 +50,8 @@ public class RunObserver {
   }
 
   /// From the beginning of a run to that time.
-  static Duration since(Instant at) {
-    return Duration.between(World.BEGIN, at);
+  Duration since(Instant at) {
+    return Duration.between(begin, at);
   }
 
   private void mix(long value) {

@@ -27,7 +27,10 @@ public final class SeedRun {
     if (outcome.right() && Math.floorMod(seed, CRASHES) == 0) {
       new CrashComparison(safeguards, compared).sample(scenario, SAMPLES);
     }
-    if (outcome.right() && Math.floorMod(seed, ISOLATIONS) == 1) {
+    // Under a MaintenancePolicy a sick node is meant to hold the others.
+    if (outcome.right()
+        && Math.floorMod(seed, ISOLATIONS) == 1
+        && scenario.maintenance().limits().isEmpty()) {
       new IsolationComparison(safeguards, compared).compare(scenario);
     }
     return new Result(seed, outcome.findings(), compared, outcome.faults());

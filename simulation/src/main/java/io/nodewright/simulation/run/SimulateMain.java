@@ -34,7 +34,8 @@ public final class SimulateMain {
         --most V      stop after V failing seeds (default: 5)
         --seed S      print the timeline of one seed
         --without ..  omit these disturbances from that seed
-        --only KIND   scenario kind: interrupts, rollouts (policies, ordering, taints), or both
+        --only KIND   scenario kind: interrupts, rollouts (policies, ordering, taints), both,
+                      budgets or maintenance
         --mutant NAME disable one safeguard, which should cause a violation. One of:
       """;
 

@@ -1,11 +1,16 @@
 package io.nodewright.simulation.run;
 
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.nodewright.api.job.JobSettings;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
+import io.nodewright.api.v1alpha1.MaintenancePolicySpec;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.simulation.cluster.VirtualCluster;
 import io.nodewright.simulation.controller.Workloads;
 import io.nodewright.simulation.fault.FaultCounts;
+import io.nodewright.simulation.mutant.Safeguard;
 import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.node.Machine;
@@ -16,28 +21,27 @@ import io.nodewright.simulation.operator.Operators;
 import io.nodewright.simulation.operator.WriteOrigin;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.random.SeededRandom;
+import io.nodewright.simulation.scenario.Maintenance;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.ScenarioFaults;
+import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.time.EventQueue;
 import io.nodewright.simulation.user.AdmissionRules;
 import io.nodewright.simulation.user.Users;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
 /// The cluster of one run, with its operator and its people, wired together and standing still.
 public final class World {
 
-  /// When every run begins.
-  public static final Instant BEGIN = Instant.parse("2027-01-01T00:00:00Z");
-
   private static final String AGENT_IMAGE = "example/agent:7.0.0";
   private static final Taint RUNTIME_REQUIRED =
       new Taint("nodewright.nvidia.com", "runtime-required", "NoSchedule");
 
   private final Scenario scenario;
-  private final EventQueue queue = new EventQueue(BEGIN);
+  private final EventQueue queue;
+  private final Safeguards safeguards;
   private final FaultCounts counts = new FaultCounts();
   private final WriteOrigin origin = new WriteOrigin();
   private final VirtualCluster cluster;
@@ -58,6 +62,8 @@ public final class World {
       HostListener hosts) {
     this.scenario = scenario;
     this.hosts = hosts;
+    this.safeguards = safeguards;
+    queue = new EventQueue(scenario.begin());
     ScenarioFaults faults = new ScenarioFaults(scenario, queue, counts);
     AdmissionRules admission = new AdmissionRules();
     cluster = new VirtualCluster(queue, faults, counts, admission);
@@ -86,6 +92,11 @@ public final class World {
     scenario
         .nodes()
         .forEach(node -> addMachine(node.name(), Map.of("zone", node.zone()), List.of()));
+    scenario
+        .maintenance()
+        .limits()
+        .forEach(
+            limit -> cluster.server().as("admin").create(Kind.MAINTENANCE_POLICY, policy(limit)));
     users.begin();
     workloads.start();
     operators.start();
@@ -133,6 +144,25 @@ public final class World {
   void calmAgain() {
     users.calmAgain();
     workloads.calmAgain();
+  }
+
+  /// A mutant's operator is blind to one rule, which the invariants still expect.
+  private MaintenancePolicy policy(Maintenance.Limit limit) {
+    MaintenancePolicy policy = new MaintenancePolicy();
+    policy.getMetadata().setName(limit.name());
+    policy.setSpec(
+        new MaintenancePolicySpec(
+            limit.zone().isEmpty()
+                ? null
+                : new LabelSelectorBuilder().addToMatchLabels("zone", limit.zone()).build(),
+            safeguards.on(Safeguard.SHARED_BUDGET) ? new IntOrString(limit.maxUnavailable()) : null,
+            safeguards.on(Safeguard.TOPOLOGY)
+                ? new MaintenancePolicySpec.Topology("zone", limit.maxZones())
+                : null,
+            safeguards.on(Safeguard.WINDOWS) ? scenario.maintenance().night().windows() : null,
+            limit.soakSeconds() + "s",
+            null));
+    return policy;
   }
 
   private void addMachine(

@@ -12,6 +12,8 @@ public enum Mix {
   ROLLOUTS("rollouts"),
   /// Each interrupts more nodes than its budget allows at once, while others taint them.
   BUDGETS("budgets"),
+  /// Each interrupts nodes under MaintenancePolicies, with a crash and two leaders.
+  MAINTENANCE("maintenance"),
   /// Each has all of both, whatever its size.
   BOTH("both");
 
@@ -36,7 +38,7 @@ public enum Mix {
       }
     }
     throw new IllegalArgumentException(
-        "--only: no kind \"%s\"; there are all, interrupts, rollouts, budgets and both"
+        "--only: no kind \"%s\"; there are all, interrupts, rollouts, budgets, maintenance and both"
             .formatted(word));
   }
 
@@ -52,6 +54,8 @@ public enum Mix {
       case INTERRUPTS -> ScenarioGenerator.interrupting(seed, size(seed));
       case ROLLOUTS -> ScenarioGenerator.rollingOut(seed, size(seed));
       case BUDGETS -> ScenarioGenerator.underBudget(seed, size(seed));
+      case MAINTENANCE ->
+          MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size(seed)));
       case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }
@@ -59,6 +63,8 @@ public enum Mix {
   /// How much there is in the scenario of a seed; far cheaper than the scenario.
   public Size size(long seed) {
     Size size = Size.of(new SeededRandom(seed));
-    return (this == INTERRUPTS || this == BUDGETS) && size == Size.LARGE ? Size.MEDIUM : size;
+    return (this == INTERRUPTS || this == BUDGETS || this == MAINTENANCE) && size == Size.LARGE
+        ? Size.MEDIUM
+        : size;
   }
 }

@@ -4,6 +4,7 @@ import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.simulation.controller.Workload;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
@@ -25,7 +26,30 @@ public record Scenario(
     List<NodeWright> nodeWrights,
     List<Workload> workloads,
     List<Disturbance> disturbances,
-    Duration calm) {
+    Duration calm,
+    Maintenance maintenance) {
+
+  /// A scenario without MaintenancePolicies.
+  public Scenario(
+      long seed,
+      Settings settings,
+      List<NodePlan> nodes,
+      List<DeploymentPolicy> policies,
+      List<NodeWright> nodeWrights,
+      List<Workload> workloads,
+      List<Disturbance> disturbances,
+      Duration calm) {
+    this(
+        seed,
+        settings,
+        nodes,
+        policies,
+        nodeWrights,
+        workloads,
+        disturbances,
+        calm,
+        Maintenance.NONE);
+  }
 
   /// Copies the lists.
   public Scenario {
@@ -48,12 +72,14 @@ public record Scenario(
         nodeWrights,
         workloads,
         disturbances.stream().filter(each -> !ids.contains(each.id())).toList(),
-        calm);
+        calm,
+        maintenance);
   }
 
   /// The same with other disturbances.
   public Scenario with(List<Disturbance> others) {
-    return new Scenario(seed, settings, nodes, policies, nodeWrights, workloads, others, calm);
+    return new Scenario(
+        seed, settings, nodes, policies, nodeWrights, workloads, others, calm, maintenance);
   }
 
   /// A machine.
@@ -68,4 +94,9 @@ public record Scenario(
       Duration ttlSucceeded,
       Duration ttlFailed,
       boolean reapplyOnReboot) {}
+
+  /// When the run begins.
+  public Instant begin() {
+    return maintenance.night().begin();
+  }
 }

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import java.util.List;
 import java.util.Objects;
@@ -73,6 +74,27 @@ public final class Kind<T extends HasMetadata> {
           (into, _) -> into,
           Generations.OF_SPEC);
 
+  /// MaintenancePolicies.
+  public static final Kind<MaintenancePolicy> MAINTENANCE_POLICY =
+      new Kind<>(
+          "MaintenancePolicy",
+          "maintenancepolicies.nodewright.nvidia.com",
+          MaintenancePolicy.class,
+          (meta, old) -> {
+            MaintenancePolicy copy = new MaintenancePolicy();
+            copy.setMetadata(meta);
+            copy.setSpec(old.getSpec());
+            copy.setStatus(old.getStatus());
+            return copy;
+          },
+          MaintenancePolicy::getSpec,
+          MaintenancePolicy::getStatus,
+          (into, from) -> {
+            into.setStatus(from.getStatus());
+            return into;
+          },
+          Generations.OF_SPEC);
+
   /// Jobs.
   public static final Kind<Job> JOB =
       new Kind<>(
@@ -136,7 +158,7 @@ public final class Kind<T extends HasMetadata> {
 
   /// All of them.
   public static final List<Kind<?>> ALL =
-      List.of(NODE, NODEWRIGHT, DEPLOYMENT_POLICY, JOB, POD, CONFIG_MAP, LEASE);
+      List.of(NODE, NODEWRIGHT, DEPLOYMENT_POLICY, MAINTENANCE_POLICY, JOB, POD, CONFIG_MAP, LEASE);
 
   private final String name;
   private final String plural;

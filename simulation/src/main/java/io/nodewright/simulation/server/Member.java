@@ -17,6 +17,8 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.DeploymentPolicySpec;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
+import io.nodewright.api.v1alpha1.MaintenancePolicyStatus;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
@@ -101,6 +103,13 @@ record Member<T>(
               DeploymentPolicy::getSpec,
               (each, value) -> each.setSpec(typed(value, DeploymentPolicySpec.class))));
 
+  private static final List<Member<MaintenancePolicy>> MAINTENANCE =
+      List.of(
+          member(
+              "status",
+              MaintenancePolicy::getStatus,
+              (each, value) -> each.setStatus(typed(value, MaintenancePolicyStatus.class))));
+
   private static final List<Member<Lease>> LEASE =
       List.of(
           member(
@@ -110,13 +119,22 @@ record Member<T>(
 
   private static final Map<Kind<?>, List<?>> BY_KIND =
       Map.of(
-          Kind.NODE, all(NODE),
-          Kind.JOB, all(JOB),
-          Kind.CONFIG_MAP, all(CONFIG_MAP),
-          Kind.NODEWRIGHT, all(NODEWRIGHT),
-          Kind.DEPLOYMENT_POLICY, all(POLICY),
-          Kind.LEASE, all(LEASE),
-          Kind.POD, all(List.<Member<Pod>>of()));
+          Kind.NODE,
+          all(NODE),
+          Kind.JOB,
+          all(JOB),
+          Kind.CONFIG_MAP,
+          all(CONFIG_MAP),
+          Kind.NODEWRIGHT,
+          all(NODEWRIGHT),
+          Kind.DEPLOYMENT_POLICY,
+          all(POLICY),
+          Kind.MAINTENANCE_POLICY,
+          all(MAINTENANCE),
+          Kind.LEASE,
+          all(LEASE),
+          Kind.POD,
+          all(List.<Member<Pod>>of()));
 
   /// All members of a kind that patches may touch.
   @SuppressWarnings("unchecked") // each list is that of its kind

@@ -60,6 +60,10 @@ class MutantsTest {
       GATE_OF_ALL,               V-taint,      NODE_JOINS_TWO_REQUIRED_NODEWRIGHTS,
       GATED_FIRST,               V-taint,      NODE_JOINS_TWO_REQUIRED_NODEWRIGHTS,
       STOPS,                     V-stop,       CANARY_FAILS,
+      SHARED_BUDGET,             V-unavailable, TWO_LEADERS_WANT_THE_LAST_SLOT,
+      SLOT_VERSION,              V-unavailable, TWO_LEADERS_WANT_THE_LAST_SLOT,
+      TOPOLOGY,                  V-topology,   CLOCKS_GO_FORWARD,
+      WINDOWS,                   V-window,     CLOCKS_GO_BACK,
       """;
 
   @ParameterizedTest(name = "{1} is violated without {0} in {2}", quoteTextArguments = false)

@@ -4,6 +4,7 @@ import static io.nodewright.simulation.run.ScenarioBuilder.nodes;
 import static java.time.Duration.ofSeconds;
 
 import io.nodewright.simulation.scenario.Fault;
+import io.nodewright.simulation.scenario.Night;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
@@ -12,6 +13,22 @@ import java.time.Duration;
 /// generator or the controller's timing changes.
 enum NamedScenario {
   ONE_NODE_AT_A_TIME(nodes(3).budget(1)),
+  TWO_LEADERS_WANT_THE_LAST_SLOT(
+      nodes(4)
+          .sharing(1, 2, Night.ORDINARY)
+          .at(0, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
+          .from(0, new Fault.SlowApi(ofSeconds(2)))
+          .from(0, new Fault.LateWatches("", ofSeconds(10)))),
+  CLOCKS_GO_FORWARD(
+      nodes(6)
+          .sharing(2, 1, Night.SPRING_FORWARD)
+          .at(10, new UserAction.KillOperator(ofSeconds(2)))
+          .at(60, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))),
+  CLOCKS_GO_BACK(
+      nodes(6)
+          .sharing(2, 1, Night.FALL_BACK)
+          .at(5, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
+          .at(69, new UserAction.KillOperator(ofSeconds(2)))),
   SLOW_API_SERVER(nodes(4).budget(3).from(0, new Fault.SlowApi(ofSeconds(3)))),
   LATE_NODE_WATCH(
       nodes(2).interrupt("service").from(0, new Fault.LateWatches("Node", ofSeconds(6)))),

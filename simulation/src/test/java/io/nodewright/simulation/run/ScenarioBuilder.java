@@ -12,6 +12,8 @@ import io.nodewright.api.v1alpha1.PolicyStrategy;
 import io.nodewright.simulation.controller.Workload;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Fault;
+import io.nodewright.simulation.scenario.Maintenance;
+import io.nodewright.simulation.scenario.Night;
 import io.nodewright.simulation.scenario.PackageDraft;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.SpecDraft;
@@ -30,7 +32,8 @@ import java.util.stream.IntStream;
 final class ScenarioBuilder {
   private static final int CALM = 120;
 
-  private final List<Scenario.NodePlan> nodes;
+  private List<Scenario.NodePlan> nodes;
+  private Maintenance maintenance = Maintenance.NONE;
   private final Map<String, NodeWrightSpec> specs = new TreeMap<>();
   private final List<DeploymentPolicy> policies = new ArrayList<>();
   private final List<Workload> workloads = new ArrayList<>();
@@ -67,6 +70,23 @@ final class ScenarioBuilder {
             new DefaultCompartment(new PolicyBudget(null, 3), strategy), List.of(), true));
     policies.add(policy);
     return alpha(spec -> SpecDraft.withRollout(spec, null, "canary", null));
+  }
+
+  /// Gives `alpha` the even nodes, in zone `east`, and `beta` the odd ones, in `west`. Both reboot
+  /// their nodes under one MaintenancePolicy.
+  ScenarioBuilder sharing(int maxUnavailable, int maxZones, Night night) {
+    nodes =
+        IntStream.range(0, nodes.size())
+            .mapToObj(i -> new Scenario.NodePlan("n" + i, i % 2 == 0 ? "east" : "west"))
+            .toList();
+    maintenance =
+        new Maintenance(
+            night, List.of(new Maintenance.Limit("all", "", maxUnavailable, maxZones, 0)));
+    var packages =
+        Map.of("aide", PackageDraft.of("1.0.0", "example/aide").interrupt("reboot").definition());
+    specs.put("alpha", SpecDraft.of("east", 0, "", false, 100, "node", false, packages));
+    specs.put("beta", SpecDraft.of("west", 0, "", false, 100, "node", false, packages));
+    return interrupt("reboot");
   }
 
   ScenarioBuilder runtimeRequired() {
@@ -142,7 +162,8 @@ final class ScenarioBuilder {
         nodeWrights,
         workloads,
         disturbances,
-        Duration.ofSeconds(CALM));
+        Duration.ofSeconds(CALM),
+        maintenance);
   }
 
   private ScenarioBuilder alpha(UnaryOperator<NodeWrightSpec> edit) {

@@ -54,6 +54,11 @@ class SeedsTest {
   }
 
   @Test
+  void maintenanceSlice() {
+    assertEquals(List.of(), failing(Mix.MAINTENANCE, FIRST, 15));
+  }
+
+  @Test
   void mostSeedsHaveSeveralNodesAndNodeWrights() {
     long usual =
         LongStream.range(0, 500)

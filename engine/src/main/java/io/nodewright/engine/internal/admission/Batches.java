@@ -87,7 +87,7 @@ public final class Batches {
           && stored.batches().containsKey(homes.value(i))
           && stored.batches().values().stream()
               .noneMatch(batch -> batch.currentBatchNodes().contains(name))
-          && MaintenanceCheck.queued(scope.nodes().value(i), checked.get(i))) {
+          && MaintenanceCheck.skipped(scope.nodes().value(i), checked.get(i))) {
         kept.remove(name);
       }
     }

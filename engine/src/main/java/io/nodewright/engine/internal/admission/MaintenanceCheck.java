@@ -152,9 +152,10 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return holds.all().stream().anyMatch(MaintenanceCheck::fromPolicy);
   }
 
-  /// Whether the node waits for a MaintenancePolicy without being disrupted.
-  static boolean queued(NodeContext node, Holds holds) {
-    return among(holds) && idle(node);
+  /// Whether batches pass over the node while it waits, undisrupted, for a MaintenancePolicy.
+  static boolean skipped(NodeContext node, Holds holds) {
+    return holds.all().stream().anyMatch(held -> obstructs(held) && held.effect() == Effect.SKIP)
+        && idle(node);
   }
 
   /// Whether a running batch member needs nothing but its slots to be cordoned.

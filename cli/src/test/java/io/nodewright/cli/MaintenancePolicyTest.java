@@ -1,0 +1,331 @@
+package io.nodewright.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.Keys;
+import io.nodewright.api.maintenance.MaintenancePolicies;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.value.Absent;
+import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Status;
+import io.nodewright.sandbox.ChartRelease;
+import io.nodewright.sandbox.OperatorProcess;
+import io.nodewright.sandbox.Sandbox;
+import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.process.Await;
+import io.nodewright.sandbox.process.Commands;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/// MaintenancePolicies under the chart's RBAC and webhooks. Each test has a node pool of its own.
+@Tag("sandbox")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class MaintenancePolicyTest {
+  private Sandbox sandbox;
+  private OperatorProcess operator;
+  private String prometheusAddress;
+  private int usedNodes;
+
+  /// The operator starts without the CRD, as after an image-only upgrade, and must pick it up
+  /// later.
+  @BeforeAll
+  void start(@TempDir Path folder) throws IOException {
+    prometheusAddress = OperatorProcess.freeAddress();
+    sandbox = Sandbox.start(SandboxOptions.in(folder).withHollowNodes(10));
+    ChartRelease release =
+        ChartRelease.install(
+            sandbox,
+            List.of("controllerManager.manager.env.prometheusUrl=http://" + prometheusAddress));
+    kubectl("delete", "crd", "maintenancepolicies.nodewright.nvidia.com");
+    operator = release.startOperator();
+    reboot("no-crd", "no-crd", 1);
+    awaitComplete("no-crd");
+    assertContains(Files.readString(operator.log()), "MaintenancePolicies cannot be listed");
+    sandbox.installKinds();
+  }
+
+  @AfterAll
+  void stop() {
+    try (var _ = sandbox) {
+      if (operator != null) {
+        operator.kill();
+      }
+    }
+  }
+
+  @Test
+  void twoRebootingNodeWrightsNeverHaveTwoNodesOut() {
+    policy("shared", "maxUnavailable: 1");
+    Cordons cordons = new Cordons();
+    try (var _ = sandbox.client().nodes().withLabel("pool", "shared").watch(cordons)) {
+      reboot("kernel", "shared", 2);
+      reboot("driver", "shared", 2);
+      awaitComplete("kernel");
+      awaitComplete("driver");
+      await("all four cordons were seen", () -> cordons.concurrent.size() >= 4);
+    }
+    assertEquals(List.of(1, 1, 1, 1), cordons.concurrent);
+    await("the slots are free", () -> status("shared").slots().isEmpty());
+  }
+
+  @Test
+  void anIdleOperatorStartsWhenTheWindowOpens() {
+    Instant opens = Instant.now().plusSeconds(70).truncatedTo(ChronoUnit.MINUTES);
+    policy("night", window(opens));
+    reboot("night", "night", 1);
+    awaitComplete("night");
+    Instant firstJob =
+        sandbox
+            .client()
+            .batch()
+            .v1()
+            .jobs()
+            .inAnyNamespace()
+            .withLabel(Keys.NAME, "night")
+            .list()
+            .getItems()
+            .stream()
+            .map(job -> Instant.parse(job.getMetadata().getCreationTimestamp()))
+            .min(Comparator.naturalOrder())
+            .orElseThrow();
+    assertFalse(firstJob.isBefore(opens), firstJob + " is before " + opens);
+  }
+
+  @Test
+  void anOverrideLiftsAClosedWindow() throws IOException {
+    Instant opens = Instant.now().plus(Duration.ofHours(6)).truncatedTo(ChronoUnit.MINUTES);
+    policy("urgent", window(opens));
+    reboot("urgent", "urgent", 1);
+    awaitHeld("urgent", "the next opens at " + opens);
+    assertContains(
+        kubectl("get", "maintenancepolicies", "urgent"), "MaintenanceWindow", opens.toString());
+    assertContains(plugin("maintenance-policy override urgent --for 1d --reason x"), "--for needs");
+    assertContains(plugin("maintenance-policy override typo --clear"), "not found");
+    assertContains(
+        plugin("maintenance-policy override urgent --for 1h --reason x --dry-run"),
+        "suspended until");
+    assertContains(plugin("explain urgent"), "the next opens at " + opens);
+
+    assertContains(
+        plugin("maintenance-policy override urgent --for 1h --reason hotfix -y"),
+        "suspended until");
+    awaitComplete("urgent");
+    awaitEvent("OverrideActive", "hotfix");
+    assertContains(plugin("maintenance-policy override urgent --clear"), "cleared");
+    awaitEvent("OverrideEnded", "applies in full");
+  }
+
+  @Test
+  void anAlertHoldsAndReleasesARollout(@TempDir Path folder) throws IOException {
+    try (LocalPrometheus prometheus = new LocalPrometheus(folder, prometheusAddress)) {
+      prometheus.awaitAlert();
+      policy(
+          "alerts",
+          "healthChecks: [{name: alerts, prometheus: {query: 'ALERTS{severity=\"critical\"}'}}]");
+      reboot("alerts", "alerts", 1);
+      awaitHeld("alerts", "alerts: the query returned EtcdDown");
+      assertEquals(Map.of(), status("alerts").slots());
+      prometheus.resolveAlert();
+      awaitComplete("alerts");
+    }
+    policy("outage", "healthChecks: [{name: up, prometheus: {query: up == 0}}]");
+    assertContains(status("outage").healthFailure(), "ConnectException");
+  }
+
+  @Test
+  void aReturnedNodeKeepsItsSlotUntilItsCheckPasses() throws IOException {
+    policy(
+        "gpu",
+        "maxUnavailable: 50%, soak: 1s, healthChecks: [{name: gpus, node: has(node.metadata.labels.ok)}]");
+    reboot("gpu", "gpu", 2);
+    awaitHeld("gpu", "(gpus: the expression is false)");
+    assertContains(
+        kubectl("get", "maintenancepolicies", "gpu"), "MaintenanceBudget", "(gpu, Unhealthy)");
+    kubectl("label", "nodes", "--selector=pool=gpu", "ok=true");
+    awaitComplete("gpu");
+  }
+
+  @Test
+  void admissionNamesEachBadFieldWithAnExample() {
+    var error =
+        assertThrows(
+            KubernetesClientException.class,
+            () ->
+                policy(
+                    "bad",
+                    "windows: [{schedule: nightly, duration: 1h, timeZone: Berlin}], healthChecks: [{name: a, node: nod.ok}]"));
+    assertContains(
+        error.getStatus().getMessage(),
+        "spec.windows[0].schedule",
+        "0 22 * * MON-FRI",
+        "spec.windows[0].timeZone",
+        "Europe/Berlin",
+        "spec.healthChecks[name=a].node");
+    for (String limit : List.of("-1", "99999999999")) {
+      assertEquals(
+          422,
+          assertThrows(
+                  KubernetesClientException.class, () -> policy("bad", "maxUnavailable: " + limit))
+              .getCode());
+    }
+  }
+
+  private static String window(Instant opens) {
+    return "windows: [{schedule: '%1$tM %1$tH * * *', duration: 1h}]"
+        .formatted(opens.atZone(ZoneOffset.UTC));
+  }
+
+  private void policy(String pool, String spec) {
+    sandbox.apply(
+        """
+        apiVersion: nodewright.nvidia.com/v1alpha1
+        kind: MaintenancePolicy
+        metadata: {name: %1$s}
+        spec: {nodeSelector: {matchLabels: {pool: %1$s}}, %2$s}
+        """
+            .formatted(pool, spec));
+    await("the policy has a status", () -> !status(pool).conditions().isEmpty());
+  }
+
+  private void reboot(String name, String pool, int nodes) {
+    for (int i = 0; i < nodes; i++) {
+      sandbox
+          .client()
+          .nodes()
+          .withName("hollow-" + usedNodes++)
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE),
+              "{\"metadata\":{\"labels\":{\"pool\":\"%s\",\"owner\":\"%s\"}}}"
+                  .formatted(pool, name));
+    }
+    sandbox.apply(
+        """
+        apiVersion: nodewright.nvidia.com/v1alpha1
+        kind: NodeWright
+        metadata: {name: %1$s}
+        spec:
+          nodeSelectors: {matchLabels: {owner: %1$s}}
+          packages: {kernel: {version: 1.0.0, image: example/kernel, interrupt: {type: reboot}}}
+        """
+            .formatted(name));
+  }
+
+  private MaintenanceStatus status(String policy) {
+    return MaintenancePolicies.view(
+            sandbox.client().resources(MaintenancePolicy.class).withName(policy).require())
+        .status();
+  }
+
+  private PublishedStatus rollout(String name) {
+    return NodeWrightViews.of(sandbox.client().resources(NodeWright.class).withName(name).require())
+        .status();
+  }
+
+  private void awaitComplete(String name) {
+    await(
+        name + " is complete",
+        () ->
+            rollout(name).status() == Status.COMPLETE
+                && !rollout(name).completeNodes().equals("0/0"));
+  }
+
+  private void awaitHeld(String name, String cause) {
+    await(
+        name + " is held: " + cause,
+        () ->
+            HeldNodes.of(rollout(name)).waits().stream()
+                .anyMatch(wait -> wait.message().contains(cause)));
+  }
+
+  private void awaitEvent(String reason, String note) {
+    await(
+        "event " + reason,
+        () ->
+            sandbox
+                .client()
+                .v1()
+                .events()
+                .inNamespace("default")
+                .withField("reason", reason)
+                .list()
+                .getItems()
+                .stream()
+                .anyMatch(event -> event.getMessage().contains(note)));
+  }
+
+  private static void await(String what, BooleanSupplier holds) {
+    Await.until(what, Duration.ofMinutes(3), Duration.ofSeconds(1), holds);
+  }
+
+  private String plugin(String command) {
+    Transcript result =
+        Transcript.of(
+            Map.of("KUBECONFIG", sandbox.kubeconfig().toString()), command.split(" ", -1));
+    return result.out() + result.err();
+  }
+
+  private String kubectl(String... arguments) throws IOException {
+    ProcessBuilder kubectl =
+        new ProcessBuilder(
+            sandbox.options().provideBinaries().resolve("kubectl").toString(),
+            "--kubeconfig=" + sandbox.kubeconfig(),
+            "--cache-dir=" + sandbox.folder().resolve("kubectl"));
+    kubectl.command().addAll(List.of(arguments));
+    return Commands.run(kubectl);
+  }
+
+  private static void assertContains(String text, String... parts) {
+
+    assertTrue(Stream.of(parts).allMatch(text::contains), text);
+  }
+
+  /// Records how many nodes are cordoned after each new cordon.
+  private static final class Cordons implements Watcher<Node> {
+    private final Set<String> cordoned = new HashSet<>();
+    private final List<Integer> concurrent = new CopyOnWriteArrayList<>();
+
+    @Override
+    public void eventReceived(Watcher.Action action, Node node) {
+      if (!Absent.flag(node.getSpec().getUnschedulable(), false)) {
+        cordoned.remove(node.getMetadata().getName());
+      } else if (cordoned.add(node.getMetadata().getName())) {
+        concurrent.add(cordoned.size());
+      }
+    }
+
+    @Override
+    public void onClose(WatcherException cause) {}
+  }
+}

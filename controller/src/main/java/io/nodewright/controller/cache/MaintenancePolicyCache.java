@@ -1,0 +1,150 @@
+package io.nodewright.controller.cache;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.maintenance.MaintenancePolicies;
+import io.nodewright.api.seen.Origin;
+import io.nodewright.api.seen.ViewChange;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
+import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Query;
+import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Caches MaintenancePolicies. After an image-only upgrade their CRD and RBAC rules are missing, so
+/// the watch starts only once a list has succeeded.
+public final class MaintenancePolicyCache {
+  private static final Logger LOG = LoggerFactory.getLogger(MaintenancePolicyCache.class);
+  private static final Query<MaintenancePolicy> ALL = Query.all(MaintenancePolicy.class);
+  private static final Duration RETRY = Duration.ofSeconds(10);
+  private static final Set<Integer> NOT_INSTALLED = Set.of(403, 404);
+
+  private final KubeApi api;
+  private final Scheduler scheduler;
+  private final LiveReads liveReads;
+  private final LongSupplier term;
+  private final Runnable changed;
+  private final TrimmedCache<MaintenancePolicy, MaintenancePolicyView> cache;
+  private final AtomicLong listedInTerm = new AtomicLong(-1);
+  private final AtomicBoolean watching = new AtomicBoolean();
+
+  /// @param term the current leadership term
+  /// @param changed called after any change, including our own writes
+  public MaintenancePolicyCache(
+      KubeApi api, Scheduler scheduler, LongSupplier term, Runnable changed) {
+    this.api = api;
+    this.scheduler = scheduler;
+    this.term = term;
+    this.changed = changed;
+    liveReads = new LiveReads(scheduler, () -> {});
+    cache = new TrimmedCache<>(new PolicyKind(), new Changes());
+  }
+
+  /// Lists the policies at the start of a term: the watch may still show slots that the last leader
+  /// freed.
+  public void startedLeading() {
+    long current = term.getAsLong();
+    liveReads.submit(() -> list(current));
+  }
+
+  /// Whether the list has been answered in the current term.
+  public boolean synced() {
+    return listedInTerm.get() == term.getAsLong();
+  }
+
+  /// The policies by name.
+  public SortedMap<String, MaintenancePolicyView> views() {
+    return cache.views();
+  }
+
+  /// Stores a view's status by compare-and-swap, and caches the response.
+  public void writeStatus(MaintenancePolicyView policy) {
+    cache.answered(
+        api.patch(ref(policy).status(), PatchType.JSON, MaintenancePolicies.statusPatch(policy)));
+  }
+
+  /// Reads a policy from the API server in the background.
+  public void refresh(MaintenancePolicyView policy) {
+    liveReads.submit(() -> cache.refresh(api, ref(policy), policy.uid()));
+  }
+
+  private static Ref<MaintenancePolicy> ref(MaintenancePolicyView policy) {
+    return new Ref<>(MaintenancePolicy.class, "", policy.name(), "");
+  }
+
+  private void list(long inTerm) {
+    if (inTerm != term.getAsLong()) {
+      return;
+    }
+    try {
+      api.list(ALL).forEach(cache::answered);
+      if (watching.compareAndSet(false, true)) {
+        api.watch(ALL, cache, cache::listed);
+      }
+    } catch (KubernetesClientException e) {
+      if (!NOT_INSTALLED.contains(e.getCode())) {
+        throw e;
+      }
+      if (!synced()) {
+        LOG.atWarn()
+            .addKeyValue("error", Failure.of(e).message())
+            .log(
+                "MaintenancePolicies cannot be listed and are not enforced;"
+                    + " run helm upgrade to install their CRD and RBAC rules");
+      }
+      scheduler.after(RETRY, () -> liveReads.submit(() -> list(inTerm)));
+    }
+    if (listedInTerm.getAndAccumulate(inTerm, Math::max) < inTerm) {
+      changed.run();
+    }
+  }
+
+  private final class Changes implements TrimmedCache.Listener<MaintenancePolicyView> {
+    @Override
+    public void changed(ViewChange<MaintenancePolicyView> change, Origin origin) {
+      changed.run();
+    }
+
+    @Override
+    public void missing(MaintenancePolicyView view) {
+      refresh(view);
+    }
+  }
+
+  private static final class PolicyKind
+      implements ViewKind<MaintenancePolicy, MaintenancePolicyView> {
+    @Override
+    public MaintenancePolicy empty() {
+      return new MaintenancePolicy();
+    }
+
+    @Override
+    public Optional<MaintenancePolicyView> view(MaintenancePolicy policy) {
+      return Optional.of(MaintenancePolicies.view(policy));
+    }
+
+    @Override
+    public Difference difference(MaintenancePolicyView before, MaintenancePolicyView now) {
+      return before.resourceVersion().equals(now.resourceVersion())
+          ? Difference.NONE
+          : Difference.MEANING;
+    }
+
+    /// One incomplete list must not lift every limit.
+    @Override
+    public boolean mayVanish(MaintenancePolicyView view) {
+      return false;
+    }
+  }
+}

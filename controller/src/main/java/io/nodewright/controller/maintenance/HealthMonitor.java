@@ -1,0 +1,162 @@
+package io.nodewright.controller.maintenance;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.seen.Alarm;
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.port.HealthProbe;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.engine.drain.CordonFacts;
+import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Turns health checks into facts. Nodes are read live and only their failures are kept, so no
+/// whole Node stays in memory.
+public final class HealthMonitor {
+  private static final Duration INTERVAL = Duration.ofSeconds(15);
+
+  private final KubeApi api;
+  private final Scheduler scheduler;
+  private final Caches caches;
+  private final HealthProbe probe;
+  private final Alarm queue;
+  private final Map<String, String> queryFailures = new ConcurrentSkipListMap<>();
+
+  /// By node, then by policy.
+  private final Map<String, Map<String, String>> nodeFailures = new ConcurrentSkipListMap<>();
+
+  private long lastPoll;
+
+  /// @param queue is woken if a live read was ahead of the watch
+  public HealthMonitor(
+      KubeApi api, Scheduler scheduler, Caches caches, HealthProbe probe, Alarm queue) {
+    this.queue = queue;
+    this.api = api;
+    this.scheduler = scheduler;
+    this.caches = caches;
+    this.probe = probe;
+    lastPoll = scheduler.nanoTime();
+  }
+
+  Duration untilDue() {
+    return INTERVAL.minusNanos(scheduler.nanoTime() - lastPoll);
+  }
+
+  /// The facts by policy name, after repeating the checks that are due.
+  Map<String, HealthFacts> poll(Collection<MaintenancePolicyView> policies)
+      throws InterruptedException {
+    boolean due = !untilDue().isPositive();
+    if (due) {
+      queryFailures.clear();
+      SortedSet<String> returned = returnedNodes(policies);
+      nodeFailures.keySet().retainAll(returned);
+      Parallel.forEach(scheduler, returned, node -> read(node, policies));
+    }
+    List<String> queries =
+        policies.stream()
+            .flatMap(policy -> policy.spec().prometheusChecks().values().stream())
+            .distinct()
+            .filter(query -> !queryFailures.containsKey(query))
+            .toList();
+    Parallel.forEach(
+        scheduler, queries, query -> queryFailures.put(query, probe.query(query).orElse("")));
+    if (due) {
+      lastPoll = scheduler.nanoTime();
+    }
+    return policies.stream().collect(Collectors.toMap(MaintenancePolicyView::name, this::facts));
+  }
+
+  /// Reads nodes live, and returns whether their availability and health are as the engine assumed.
+  boolean confirm(List<String> nodes, FleetSnapshot seen) throws InterruptedException {
+    var assumed = new TreeMap<>(nodeFailures);
+    Parallel.forEach(scheduler, nodes, node -> read(node, seen.maintenancePolicies().values()));
+    return assumed.equals(nodeFailures)
+        && nodes.stream()
+            .allMatch(
+                node ->
+                    Optional.ofNullable(seen.nodes().get(node))
+                        .map(Availability::of)
+                        .equals(caches.nodes().view(node).map(Availability::of)));
+  }
+
+  private record Availability(String uid, boolean ready, CordonFacts cordon) {
+    static Availability of(NodeView node) {
+      return new Availability(node.uid(), node.ready(), node.cordon(""));
+    }
+  }
+
+  private static SortedSet<String> returnedNodes(Collection<MaintenancePolicyView> policies) {
+    return policies.stream()
+        .filter(policy -> !policy.spec().nodeChecks().isEmpty())
+        .flatMap(policy -> policy.status().slots().entrySet().stream())
+        .filter(slot -> slot.getValue().returned())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private void read(String name, Collection<MaintenancePolicyView> policies) {
+    Optional<NodeView> cached = caches.nodes().view(name);
+    String uid = cached.map(NodeView::uid).orElse("");
+    Optional<Node> live = caches.nodes().refresh(api, Ref.node(name), uid);
+    if (!cached.equals(caches.nodes().view(name))) {
+      queue.wakeAll();
+    }
+    Map<String, String> failures = new TreeMap<>();
+    for (MaintenancePolicyView policy : policies) {
+      if (live.isPresent() && policy.status().slots().containsKey(name)) {
+        firstFailure(
+                policy.spec().nodeChecks(), expression -> probe.evaluate(expression, live.get()))
+            .ifPresent(failure -> failures.put(policy.name(), failure));
+      }
+    }
+    if (failures.isEmpty()) {
+      nodeFailures.remove(name);
+    } else {
+      nodeFailures.put(name, failures);
+    }
+  }
+
+  private HealthFacts facts(MaintenancePolicyView policy) {
+    SortedMap<String, String> nodes = new TreeMap<>();
+    nodeFailures.forEach(
+        (node, byPolicy) ->
+            Optional.ofNullable(byPolicy.get(policy.name()))
+                .ifPresent(failure -> nodes.put(node, failure)));
+    return new HealthFacts(
+        firstFailure(policy.spec().nodeChecks(), probe::validate)
+            .or(() -> firstFailure(policy.spec().prometheusChecks(), this::queryFailure))
+            .orElse(""),
+        nodes);
+  }
+
+  private Optional<String> queryFailure(String query) {
+    return Optional.ofNullable(queryFailures.get(query)).filter(text -> !text.isEmpty());
+  }
+
+  private static Optional<String> firstFailure(
+      SortedMap<String, String> checks, Function<String, Optional<String>> run) {
+    return checks.entrySet().stream()
+        .flatMap(
+            check ->
+                run
+                    .apply(check.getValue())
+                    .map(failure -> check.getKey() + ": " + failure)
+                    .stream())
+        .findFirst();
+  }
+}

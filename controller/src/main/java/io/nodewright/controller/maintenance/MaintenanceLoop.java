@@ -1,0 +1,194 @@
+package io.nodewright.controller.maintenance;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.controller.cache.MaintenancePolicyCache;
+import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.controller.publish.EventWriter;
+import io.nodewright.engine.Decision;
+import io.nodewright.engine.Engine;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.maintenance.Allocation;
+import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.status.Condition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reconciles all MaintenancePolicies in one background task, which runs only while there are any.
+public final class MaintenanceLoop {
+  private static final Logger LOG = LoggerFactory.getLogger(MaintenanceLoop.class);
+
+  /// The pause after a round, which batches the changes of many nodes into one write.
+  private static final Duration PACE = Duration.ofMillis(200);
+
+  private static final Duration BACK_OFF = Duration.ofSeconds(5);
+
+  private final Scheduler scheduler;
+  private final MaintenancePolicyCache policies;
+  private final HealthMonitor health;
+  private final Supplier<Optional<FleetSnapshot>> snapshots;
+  private final EventWriter events;
+  private final Consumer<RuntimeException> internalErrors;
+  private final Map<String, List<String>> wanted = new ConcurrentSkipListMap<>();
+  private final AtomicInteger requests = new AtomicInteger();
+
+  /// When the earliest pending timer fires, on the monotonic clock.
+  private long timer;
+
+  /// @param snapshots empty unless this replica leads and its caches have synced
+  public MaintenanceLoop(
+      Scheduler scheduler,
+      MaintenancePolicyCache policies,
+      HealthMonitor health,
+      Supplier<Optional<FleetSnapshot>> snapshots,
+      EventWriter events,
+      Consumer<RuntimeException> internalErrors) {
+    this.scheduler = scheduler;
+    this.policies = policies;
+    this.health = health;
+    this.snapshots = snapshots;
+    this.events = events;
+    this.internalErrors = internalErrors;
+    timer = scheduler.nanoTime();
+  }
+
+  /// Takes note of the slots that a NodeWright wants now.
+  public void decided(Decision decision) {
+    if (decision.slotsWanted().isEmpty()) {
+      wanted.remove(decision.nodeWright());
+    } else {
+      wanted.put(decision.nodeWright(), decision.slotsWanted());
+    }
+    wake();
+  }
+
+  /// Requests a round without blocking.
+  public void wake() {
+    if (!policies.views().isEmpty() && requests.getAndIncrement() == 0) {
+      scheduler.spawn(this::run);
+    }
+  }
+
+  private void run() {
+    try {
+      for (int served = requests.get(); served > 0; served = requests.addAndGet(-served)) {
+        scheduler.sleep(round());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Returns the pause before the next round.
+  private Duration round() throws InterruptedException {
+    try {
+      wakeAfter(allocate());
+      return PACE;
+    } catch (FenceClosed | KubernetesClientException e) {
+      LOG.atDebug().addKeyValue("error", e.getMessage()).log("slot allocation was interrupted");
+    } catch (RuntimeException e) {
+      LOG.atError().setCause(e).log("slot allocation failed with an internal error; retrying");
+      internalErrors.accept(e);
+    }
+    wake();
+    return BACK_OFF;
+  }
+
+  /// Returns when to allocate again if nothing changes.
+  private Duration allocate() throws InterruptedException {
+    Optional<FleetSnapshot> before = snapshots.get();
+    if (before.isEmpty()) {
+      wanted.clear();
+      return BACK_OFF;
+    }
+    SortedMap<String, MaintenancePolicyView> checked = before.get().maintenancePolicies();
+    Map<String, HealthFacts> facts = health.poll(checked.values());
+    // Requests first: if one has ended with a cordon, the snapshot then shows that cordon.
+    Map<String, List<String>> requested = new TreeMap<>(wanted);
+    FleetSnapshot seen = snapshots.get().orElse(null);
+    if (seen == null || !seen.maintenancePolicies().equals(checked)) {
+      return Duration.ZERO;
+    }
+    requested.keySet().stream()
+        .filter(name -> !seen.nodeWrights().containsKey(name))
+        .forEach(wanted::remove);
+    Allocation allocation = Engine.allocate(seen, requested, facts, scheduler.instant());
+    if (!health.confirm(allocation.confirm(), seen)) {
+      return Duration.ZERO;
+    }
+    for (MaintenancePolicyView update : allocation.updates()) {
+      store(Objects.requireNonNull(checked.get(update.name())), update);
+    }
+    Instant now = scheduler.instant();
+    return allocation.requeueAt().isBefore(now.plus(health.untilDue()))
+        ? Duration.between(now, allocation.requeueAt())
+        : health.untilDue();
+  }
+
+  /// One policy's failure must not stop the others.
+  private void store(MaintenancePolicyView before, MaintenancePolicyView update)
+      throws InterruptedException {
+    try {
+      policies.writeStatus(update);
+      recordOverride(before, update);
+    } catch (KubernetesClientException e) {
+      Failure failure = Failure.of(e);
+      (failure.kind() == Failure.Kind.REFUSED ? LOG.atWarn() : LOG.atDebug())
+          .addKeyValue("maintenancepolicy", update.name())
+          .addKeyValue("error", failure.message())
+          .log("failed to update the MaintenancePolicy's status; its nodes wait");
+      policies.refresh(update);
+      if (failure.kind() != Failure.Kind.PRECONDITION) {
+        scheduler.sleep(scheduler.jitter(BACK_OFF));
+      }
+      wake();
+    }
+  }
+
+  private void recordOverride(MaintenancePolicyView before, MaintenancePolicyView after) {
+    Optional<String> override = override(after);
+    if (!override.equals(override(before))) {
+      events.record(
+          new Action.Event(
+              new Action.Subject.OfMaintenancePolicy(after.name(), after.uid()),
+              new Action.Subject.Nobody(),
+              override.isPresent(),
+              override.isPresent() ? "OverrideActive" : "OverrideEnded",
+              "Override",
+              override.orElse("the policy applies in full again"),
+              scheduler.instant()));
+    }
+  }
+
+  private static Optional<String> override(MaintenancePolicyView policy) {
+    return policy.status().condition(MaintenanceStatus.OVERRIDDEN).map(Condition::message);
+  }
+
+  /// Timers cannot be cancelled, so one is added only if it fires before the pending one.
+  private void wakeAfter(Duration delay) {
+    long now = scheduler.nanoTime();
+    long pending = timer - now;
+    if (!delay.isPositive()) {
+      wake();
+    } else if (pending <= 0 || delay.plus(PACE).toNanos() < pending) {
+      timer = now + delay.toNanos();
+      scheduler.after(delay, this::wake);
+    }
+  }
+}

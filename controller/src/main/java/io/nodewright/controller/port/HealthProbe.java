@@ -1,0 +1,17 @@
+package io.nodewright.controller.port;
+
+import io.fabric8.kubernetes.api.model.Node;
+import java.util.Optional;
+
+/// Evaluates the health checks of MaintenancePolicies. Each result is why the check fails, or
+/// empty.
+public interface HealthProbe {
+  /// Compiles a CEL expression.
+  Optional<String> validate(String expression);
+
+  /// Evaluates a CEL expression on a node.
+  Optional<String> evaluate(String expression, Node node);
+
+  /// Runs a Prometheus query, blocking for a bounded time.
+  Optional<String> query(String query);
+}

@@ -1,0 +1,92 @@
+package io.nodewright.engine;
+
+import io.nodewright.engine.maintenance.Guardrails;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.maintenance.PolicyOverride;
+import io.nodewright.engine.maintenance.Window;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.LabelSelector;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Builds a MaintenancePolicy that allows one unavailable node.
+final class MaintenanceBuilder {
+  private final String name;
+  private int maxUnavailable = 1;
+  private String topologyKey = "";
+  private List<Window> windows = List.of();
+  private Duration soak = Duration.ZERO;
+  private List<String> problems = List.of();
+  private PolicyOverride override = PolicyOverride.NONE;
+
+  private MaintenanceBuilder(String name) {
+    this.name = name;
+  }
+
+  static MaintenanceBuilder aPolicy(String name) {
+    return new MaintenanceBuilder(name);
+  }
+
+  MaintenanceBuilder maxUnavailable(int nodes) {
+    maxUnavailable = nodes;
+    return this;
+  }
+
+  MaintenanceBuilder oneDomainOf(String key) {
+    topologyKey = key;
+    return this;
+  }
+
+  /// A daily window of one hour.
+  MaintenanceBuilder opening(Instant first) {
+    windows =
+        List.of(
+            new Window(
+                time ->
+                    Stream.iterate(first, start -> start.plus(Duration.ofDays(1)))
+                        .filter(time::isBefore)
+                        .findFirst()
+                        .orElseThrow(),
+                Duration.ofHours(1)));
+    return this;
+  }
+
+  MaintenanceBuilder soak(Duration time) {
+    soak = time;
+    return this;
+  }
+
+  MaintenanceBuilder invalid(String problem) {
+    problems = List.of(problem);
+    return this;
+  }
+
+  MaintenanceBuilder overridden(PolicyOverride by) {
+    override = by;
+    return this;
+  }
+
+  MaintenancePolicyView build() {
+    return new MaintenancePolicyView(
+        name,
+        "uid",
+        "1",
+        1,
+        new Guardrails(
+            LabelSelector.EVERYTHING,
+            new Budget.Count(maxUnavailable),
+            topologyKey,
+            1,
+            windows,
+            soak,
+            new TreeMap<>(),
+            new TreeMap<>()),
+        problems,
+        override,
+        MaintenanceStatus.NONE);
+  }
+}

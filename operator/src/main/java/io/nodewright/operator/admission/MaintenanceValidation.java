@@ -1,0 +1,60 @@
+package io.nodewright.operator.admission;
+
+import io.nodewright.api.Keys;
+import io.nodewright.api.admission.Review;
+import io.nodewright.api.maintenance.MaintenancePolicies;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
+import io.nodewright.api.value.Times;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.operator.checks.NodeExpressions;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/// Validates MaintenancePolicies. Unchanged parts are not checked, so that an invalid stored policy
+/// can still be annotated or deleted.
+final class MaintenanceValidation implements Answerer {
+
+  @Override
+  public AdmissionAnswer answer(AdmissionRequest request) {
+    List<String> problems = new ArrayList<>();
+    if (!request.object().path("spec").equals(request.oldObject().path("spec"))) {
+      try {
+        problems.addAll(specProblems(Decoding.read(request.object(), MaintenancePolicy.class)));
+      } catch (Decoding.Undecodable e) {
+        problems.add(String.valueOf(e.getMessage()));
+      }
+    }
+    String until = overrideUntil(request.object());
+    if (!until.isEmpty()
+        && !until.equals(overrideUntil(request.oldObject()))
+        && Times.parse(until).isEmpty()) {
+      problems.add(
+          "metadata.annotations[%s]: \"%s\" is not an RFC 3339 time; for example, \"2030-01-31T18:00:00Z\""
+              .formatted(Keys.OVERRIDE_UNTIL, until));
+    }
+    return problems.isEmpty()
+        ? AdmissionAnswer.of(Review.ACCEPTED)
+        : AdmissionAnswer.refused(String.join("\n", problems));
+  }
+
+  private static String overrideUntil(JsonNode policy) {
+    return policy.at("/metadata/annotations").path(Keys.OVERRIDE_UNTIL).stringValue("");
+  }
+
+  private static List<String> specProblems(MaintenancePolicy policy) {
+    MaintenancePolicyView view = MaintenancePolicies.view(policy);
+    List<String> problems = new ArrayList<>(view.problems());
+    view.spec()
+        .nodeChecks()
+        .forEach(
+            (name, expression) ->
+                NodeExpressions.validate(expression)
+                    .ifPresent(
+                        problem ->
+                            problems.add(
+                                "spec.healthChecks[name=%s].node: %s; for example, \"node.status.allocatable['nvidia.com/gpu'] == '8'\""
+                                    .formatted(name, problem))));
+    return problems;
+  }
+}

@@ -1,0 +1,20 @@
+# Limits the drains and reboots of all NodeWrights on the GPU nodes.
+apiVersion: nodewright.nvidia.com/v1alpha1
+kind: MaintenancePolicy
+metadata:
+  name: gpu
+spec:
+  nodeSelector:
+    matchLabels: {pool: gpu}
+  maxUnavailable: 10%
+  topology: {key: topology.kubernetes.io/zone, maxDomains: 1}
+  windows:
+    - {schedule: "0 22 * * MON-FRI", duration: 6h, timeZone: Europe/Berlin}
+  soak: 10m
+  healthChecks:
+    - name: gpus
+      node: "node.status.allocatable['nvidia.com/gpu'] == '8'"
+    # Needs the Helm value controllerManager.manager.env.prometheusUrl.
+    - name: alerts
+      prometheus:
+        query: 'ALERTS{severity="critical",alertstate="firing",alertname!~"NodeWright.*"}'

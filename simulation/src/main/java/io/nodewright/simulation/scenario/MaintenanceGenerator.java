@@ -1,0 +1,55 @@
+package io.nodewright.simulation.scenario;
+
+import io.nodewright.simulation.random.SeededRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// Adds overlapping MaintenancePolicies, a crash and a second leader to a scenario with interrupts.
+final class MaintenanceGenerator {
+  private static final int MIN_NODES = 5;
+
+  private MaintenanceGenerator() {}
+
+  static Scenario extend(Scenario base) {
+    SeededRandom random = new SeededRandom(base.seed()).part("maintenance");
+    List<Scenario.NodePlan> nodes = new ArrayList<>(base.nodes());
+    while (nodes.size() < MIN_NODES) {
+      nodes.add(new Scenario.NodePlan("p" + nodes.size(), nodes.size() % 2 == 0 ? "east" : "west"));
+    }
+    Maintenance maintenance =
+        new Maintenance(
+            random.pick(List.of(Night.values()), "night"),
+            List.of(
+                new Maintenance.Limit(
+                    "all",
+                    "",
+                    1 + random.roll(3, "all"),
+                    1 + random.roll(2, "zones"),
+                    10 * random.roll(2, "soak")),
+                new Maintenance.Limit("east", "east", 1 + random.roll(2, "east"), 1, 0)));
+    List<Disturbance> disturbances = new ArrayList<>(base.disturbances());
+    int id = disturbances.stream().mapToInt(Disturbance::id).max().orElse(-1);
+    for (UserAction action :
+        List.of(
+            new UserAction.KillOperator(Duration.ofSeconds(2)),
+            new UserAction.TakeOver(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ZERO))) {
+      id++;
+      disturbances.add(
+          new Disturbance.Act(
+              id, random.between(Duration.ZERO, base.calm().dividedBy(2), "at", id), action));
+    }
+    disturbances.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
+    return new Scenario(
+        base.seed(),
+        base.settings(),
+        nodes,
+        base.policies(),
+        base.nodeWrights(),
+        base.workloads(),
+        disturbances,
+        base.calm(),
+        maintenance);
+  }
+}
