@@ -12,4 +12,9 @@ public interface Lister {
   /// @param path of the collection, with any selectors
   /// @param view must be equivalent in every call with this path, since results may be cached
   <T, V> List<V> list(String path, Class<T> kind, Function<T, Optional<V>> view);
+
+  /// Whether each path that is listed keeps a watch open.
+  default boolean watches() {
+    return false;
+  }
 }

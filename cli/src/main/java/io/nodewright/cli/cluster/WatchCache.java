@@ -61,6 +61,11 @@ public final class WatchCache implements AutoCloseable {
       return items;
     }
 
+    @Override
+    public boolean watches() {
+      return true;
+    }
+
     /// Why some results are stale or missing.
     public List<ApiFailure> failures() {
       return List.copyOf(failures.values());

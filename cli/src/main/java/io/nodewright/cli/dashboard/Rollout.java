@@ -1,9 +1,11 @@
 package io.nodewright.cli.dashboard;
 
+import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.rollout.Compartments;
 import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.PolicyView;
@@ -64,7 +66,8 @@ record Rollout(
     Map<String, String> compartments = compartments(view, snapshot, nodes);
     SortedMap<String, Member> members = new TreeMap<>();
     for (NodeView node : nodes) {
-      Status status = Status.of(node.record(view.name()).statusText()).orElse(Status.UNKNOWN);
+      NodeRecord record = node.record(view.name());
+      Status status = PublishedNodeStatus.of(view, record.statusText(), record.state());
       members.put(
           node.name(),
           new Member(

@@ -55,8 +55,8 @@ import java.util.stream.Stream;
 /// Reads from the API server what an operator sees of a fleet, through the same views.
 final class FleetReading {
 
-  /// Above this many nodes, one request for all pods replaces one request per node.
-  private static final int MAX_POD_LISTS = 200;
+  /// Above this many nodes, one watch of all pods replaces one watch per node.
+  private static final int MAX_POD_WATCHES = 200;
 
   private static final int CONCURRENT_LISTS = 8;
 
@@ -155,7 +155,7 @@ final class FleetReading {
 
   private SortedMap<String, List<PodView>> podsOn(SortedSet<String> nodes) {
     Stream<String> paths =
-        nodes.size() > MAX_POD_LISTS
+        api.watches() && nodes.size() > MAX_POD_WATCHES
             ? Stream.of("/api/v1/pods")
             : nodes.stream()
                 .map(
