@@ -6,6 +6,7 @@ import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.nodewright.engine.drain.PodBuilder;
 import io.nodewright.engine.internal.admission.AdmissionChecks;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.RolloutNodes;
@@ -55,6 +56,26 @@ class NodeClassTest {
     TestFleet fleet = aFleet();
     fleet.settle();
     assertTrue(compare(fleet.snapshot(), "base") >= 4);
+  }
+
+  @Test
+  void onlyWaitingNodesWithProtectedPodsArePlannedIndividually() {
+    TestFleet fleet =
+        new TestFleet()
+            .nodes("n1", "n2", "n3", "n4")
+            .nodeWright(
+                aNodeWright("nw")
+                    .budget(new Budget.Count(1))
+                    .protecting("kind", "training")
+                    .with(aPackage("driver", "1.0.0").interrupt(Interrupt.Type.REBOOT)))
+            .settle();
+    assertEquals(3, compare(fleet.snapshot(), "nw"));
+
+    fleet.pods().add(PodBuilder.aPod("job").label("kind", "training").on("n3"));
+    fleet.settle();
+
+    assertEquals(2, compare(fleet.snapshot(), "nw"));
+    assertTrue(fleet.condition("nw", "Blocked").orElseThrow().message().contains("n3"));
   }
 
   private static TestFleet aFleet() {

@@ -73,6 +73,7 @@ public final class NodeContext {
     return !busy()
         && !context.refusedOn(name())
         && !context.metadataStale(name())
+        && (!context.mayHaveProtectedPods(name()) || complete())
         && !(context.settings().reapplyOnReboot() && Reboot.rebooted(context.view(), node()))
         && context.runtimeGate().step(node()) instanceof TaintStep.Leave;
   }

@@ -17,6 +17,7 @@ import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.MetadataView;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.PodsSeen;
 import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.snapshot.Refusal;
 import java.time.Instant;
@@ -189,7 +190,18 @@ public final class ReconcileContext {
         && refusedOn.isEmpty()
         && staleMetadata.isEmpty()
         && !settings().reapplyOnReboot()
+        && view().spec().protectedPods().empty()
         && runtimeGate.open();
+  }
+
+  /// Whether the snapshot has pods on the node that `podNonInterruptLabels` could match.
+  boolean mayHaveProtectedPods(String node) {
+    if (!mayInterrupt() || view().spec().protectedPods().empty()) {
+      return false;
+    }
+    PodsSeen.Guarded guarded = seen.pods().guarded().get(name());
+    return !seen.pods().onNodes().getOrDefault(node, List.of()).isEmpty()
+        || (guarded != null && guarded.onNodes().containsKey(node));
   }
 
   /// The API server's rejection of a package's ConfigMap, until it accepts one.

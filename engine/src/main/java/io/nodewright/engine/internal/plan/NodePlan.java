@@ -185,13 +185,13 @@ public record NodePlan(
         && !anyUninstall(node);
   }
 
-  /// Before its turn, a schedulable node's pods matter only if some may be protected.
+  /// Before its turn, a schedulable node's pods matter only if some are protected.
   private static boolean dependsOnPods(NodeContext node, Slot slot) {
     return node.drain().needed()
         && (slot.running()
             || node.node().unschedulable()
             || node.record().cordons()
-            || !node.context().view().spec().protectedPods().empty());
+            || !node.drain().heldBy().isEmpty());
   }
 
   private static boolean anyUninstall(NodeContext node) {
