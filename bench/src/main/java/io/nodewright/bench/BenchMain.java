@@ -9,7 +9,13 @@ import picocli.CommandLine.Command;
     name = "bench",
     description = "Run a benchmark.",
     mixinStandardHelpOptions = true,
-    subcommands = {RolloutBench.class, AgentBench.class, PlanningBench.class, CliBench.class},
+    subcommands = {
+      RolloutBench.class,
+      AgentBench.class,
+      PlanningBench.class,
+      CliBench.class,
+      PlanBench.class
+    },
     synopsisSubcommandLabel = "NAME")
 public final class BenchMain {
 

@@ -44,10 +44,10 @@ class BordersTest {
           .resideInAnyPackage("io.fabric8..");
 
   @ArchTest
-  static final ArchRule ONLY_EXPLAIN_ASKS_THE_ENGINE =
+  static final ArchRule ONLY_EXPLAIN_AND_PLAN_ASK_THE_ENGINE =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.nodewright.cli.explain")
+          .resideOutsideOfPackages("io.nodewright.cli.explain", "io.nodewright.cli.plan")
           .should()
           .dependOnClassesThat()
           .haveFullyQualifiedName("io.nodewright.engine.Engine");

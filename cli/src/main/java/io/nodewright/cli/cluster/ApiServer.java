@@ -228,6 +228,25 @@ public final class ApiServer implements Lister, AutoCloseable {
             "PATCH " + path));
   }
 
+  /// Returns the object that a create would store, after admission. Stores nothing.
+  public byte[] dryRunCreate(String collection, JsonNode object) {
+    return dryRun("POST", collection, "application/json", object);
+  }
+
+  /// Returns the object that a merge patch would store, after admission. Stores nothing.
+  public byte[] dryRunMerge(String path, JsonNode patch) {
+    return dryRun("PATCH", path, MERGE, patch);
+  }
+
+  private byte[] dryRun(String method, String path, String contentType, JsonNode body) {
+    String target = path + "?dryRun=All&fieldValidation=Strict&fieldManager=" + MANAGER;
+    detail.accept(method + " " + target);
+    return answer(
+        ask(
+            request(target).method(method, contentType, body.toString()).build(),
+            method + " " + path));
+  }
+
   /// Reads lines as they come, until they end or `more` says no.
   ///
   /// @param more takes a line and says whether it wants another

@@ -60,6 +60,7 @@ public final class Tree {
     all.put("node", () -> nodes(session));
     all.put("package", () -> packages(session, words));
     all.put("lifecycle", () -> verbs(session));
+    all.put("plan", () -> new CommandLine(new PlanCommand(session)));
     all.put("explain", () -> new CommandLine(new ExplainCommand(session)));
     all.put("dashboard", () -> new CommandLine(new DashboardCommand(session)));
     all.put("events", () -> new CommandLine(new EventsCommand(session)));

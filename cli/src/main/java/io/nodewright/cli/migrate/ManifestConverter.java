@@ -23,8 +23,9 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 /// Converts the legacy objects in a manifest and leaves all other text as it is.
 public final class ManifestConverter {
 
-  /// Present in `kubectl get -o yaml` output; they describe the stored legacy object.
-  private static final Set<String> SERVER_FIELDS =
+  /// Present in `kubectl get -o yaml` output; they describe the stored legacy object. Metadata that
+  /// the API server sets, and that exported objects contain.
+  public static final Set<String> SERVER_FIELDS =
       Set.of(
           "uid", "resourceVersion", "generation", "creationTimestamp", "managedFields", "selfLink");
 
@@ -84,7 +85,7 @@ public final class ManifestConverter {
                         object,
                         "cannot convert kind \"%s\" of %s; expected Skyhook or DeploymentPolicy of %s"
                             .formatted(kind, apiVersion, LegacyKind.API_VERSION)));
-    requireUniqueKeys(object);
+    editor.requireUniqueKeys((MappingNode) object);
     editor.replace(get(object, "apiVersion").orElseThrow(), Keys.GROUP_VERSION);
     editor.replace(get(object, "kind").orElseThrow(), legacy.targetKind() + suffix);
     if (suffix.isEmpty()) {
@@ -92,17 +93,6 @@ public final class ManifestConverter {
       get(object, "metadata").ifPresent(this::metadata);
       get(object, "spec").ifPresent(this::spec);
       objects++;
-    }
-  }
-
-  private void requireUniqueKeys(Node object) {
-    Set<String> keys = new HashSet<>();
-    for (NodeTuple entry : ((MappingNode) object).getValue()) {
-      if (!keys.add(key(entry))) {
-        throw editor.failure(
-            entry.getKeyNode(),
-            "duplicate key \"%s\"; separate objects with ---".formatted(key(entry)));
-      }
     }
   }
 

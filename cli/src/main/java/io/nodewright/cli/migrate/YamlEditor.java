@@ -3,8 +3,10 @@ package io.nodewright.cli.migrate;
 import io.nodewright.cli.console.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -62,6 +64,17 @@ final class YamlEditor {
       throw new Failure(name + ": invalid YAML: nested too deeply");
     }
     return documents;
+  }
+
+  void requireUniqueKeys(MappingNode mapping) {
+    Set<String> keys = new HashSet<>();
+    for (NodeTuple entry : mapping.getValue()) {
+      if (!keys.add(YamlNodes.key(entry))) {
+        throw failure(
+            entry.getKeyNode(),
+            "duplicate key \"%s\"; separate objects with ---".formatted(YamlNodes.key(entry)));
+      }
+    }
   }
 
   /// Changes a scalar's value and keeps its quotes.

@@ -1,0 +1,143 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.api.Names;
+import io.nodewright.api.node.NodePatches;
+import io.nodewright.api.node.TaintPatches;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.engine.snapshot.EngineSettings;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.PolicyView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/// A copy of the cluster in memory, on which the engine's actions take effect immediately.
+record ClusterModel(
+    EngineSettings settings,
+    NodeModel nodes,
+    NodeWrightModel nodeWrights,
+    Store<PolicyView> policies,
+    MaintenanceModel maintenance,
+    JobModel jobs,
+    Store<ConfigMapView> configMaps,
+    PodModel pods) {
+
+  ClusterModel(EngineSettings settings, NodeModel nodes, PodModel pods) {
+    this(
+        settings,
+        nodes,
+        new NodeWrightModel(),
+        new Store<>(),
+        new MaintenanceModel(),
+        new JobModel(),
+        new Store<>(),
+        pods);
+  }
+
+  FleetSnapshot snapshot() {
+    return snapshot(nodes.all(), nodeWrights.all(), jobs.all());
+  }
+
+  FleetSnapshot snapshot(
+      SortedMap<String, NodeView> nodeViews,
+      SortedMap<String, NodeWrightView> nodeWrightViews,
+      SortedMap<String, List<JobFacts>> jobViews) {
+    return new FleetSnapshot(
+        settings,
+        nodeViews,
+        nodeWrightViews,
+        policies.all(),
+        jobViews,
+        configMaps.all(),
+        ByName.empty(),
+        Map.of(),
+        ByName.empty(),
+        pods.snapshot(nodeWrights.all().values()),
+        ByName.empty(),
+        maintenance.all());
+  }
+
+  /// Runs an action sequence. Returns false if it contains nothing that a rollout depends on.
+  boolean perform(List<Action> sequence, Instant now) {
+    int ignored = 0;
+    for (Action action : sequence) {
+      switch (action) {
+        case Action.PatchNode patch -> nodes.patch(patch.seen().name(), NodePatches.of(patch));
+        case Action.TaintNode taint -> nodes.patch(taint.seen().name(), TaintPatches.of(taint));
+        case Action.SetNodeConditions conditions -> nodes.setConditions(conditions);
+        case Action.CreateStageJob(var job) -> jobs.create(job, settings.agentImage(), now);
+        case Action.CreateInterruptJob(var job) -> jobs.create(job, settings.agentImage(), now);
+        case Action.EndInterruptJob end ->
+            jobs.end(end.seen(), new JobPhase.Failed("BackoffLimitExceeded", end.cause(), now));
+        case Action.DeleteJob delete -> jobs.remove(delete.seen());
+        case Action.SuspendJob(var job, boolean suspend) -> jobs.suspend(job, suspend);
+        case Action.MarkJobProcessed mark -> jobs.markProcessed(mark.seen());
+        case Action.EvictPod(var pod, var node, var owner, _) ->
+            pods.evict(pod, node.name(), owner.name(), now);
+        case Action.DeletePod(var pod, var node, var owner, _) ->
+            pods.delete(pod, node.name(), owner.name());
+        case Action.CheckEviction(var pod, var node, var owner) -> {
+          if (!pods.checkEviction(pod, node.name(), owner.name(), now)) {
+            return true;
+          }
+        }
+        case Action.CreateConfigMap(var owner, var spec) -> createConfigMap(owner, spec);
+        case Action.OpenConfigGate(var map) -> updateConfigMap(map, true, map.data());
+        case Action.ReplaceConfigMap(var map, _, var spec) ->
+            updateConfigMap(map, false, spec.configMap());
+        case Action.DeleteConfigMap(var map) -> configMaps.remove(map.name());
+        case Action.AddFinalizer(var view) -> nodeWrights.addFinalizer(view);
+        case Action.RemoveFinalizer(var view) -> nodeWrights.remove(view);
+        case Action.StampVersion(var view, var version) -> nodeWrights.stampVersion(view, version);
+        case Action.RecordStops(var view, var stopped) -> nodeWrights.recordStops(view, stopped);
+        case Action.WriteStatus(var view, var status, _) -> nodeWrights.writeStatus(view, status);
+        case Action.ConfirmGone _,
+            Action.ConfirmNode _,
+            Action.ConfirmPods _,
+            Action.LookAtName _,
+            Action.WriteNodeMetadata _,
+            Action.DeleteNodeMetadata _,
+            Action.NoteOnJob _,
+            Action.PruneAttempt _,
+            Action.RecordEvent _ ->
+            ignored++;
+      }
+    }
+    return ignored < sequence.size();
+  }
+
+  /// An existing ConfigMap is adopted with its data.
+  void createConfigMap(NodeWrightView owner, PackageSpec spec) {
+    String name = Names.packageConfigMap(owner.name(), spec.ref());
+    SortedMap<String, String> data =
+        configMaps.find(name).map(ConfigMapView::data).orElse(spec.configMap());
+    configMaps.put(
+        name,
+        new ConfigMapView(
+            owner.name(), spec.ref(), name, name, "", owner.uid(), false, false, data));
+  }
+
+  private void updateConfigMap(
+      ConfigMapView map, boolean gateOpen, SortedMap<String, String> data) {
+    configMaps.put(
+        map.name(),
+        new ConfigMapView(
+            map.nodeWright(),
+            map.ref(),
+            map.name(),
+            map.uid(),
+            "",
+            map.ownerUid(),
+            false,
+            gateOpen,
+            data));
+  }
+}

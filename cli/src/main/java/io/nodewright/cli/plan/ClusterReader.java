@@ -1,0 +1,84 @@
+package io.nodewright.cli.plan;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeList;
+import io.nodewright.api.Keys;
+import io.nodewright.cli.cluster.ApiServer;
+import io.nodewright.cli.cluster.Deployed;
+import io.nodewright.cli.cluster.Lister;
+import io.nodewright.cli.cluster.Operators;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.explain.Explanation;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Builds the model from the snapshot that `explain` reads. Nodes and NodeWrights are required; any
+/// other list that is forbidden counts as empty and is reported as unchecked.
+final class ClusterReader implements Lister {
+  private final ApiServer api;
+  private final StoredResources stored;
+  private final Notices notices;
+  private final NodeModel nodes = new NodeModel();
+
+  ClusterReader(ApiServer api, StoredResources stored, Notices notices) {
+    this.api = api;
+    this.stored = stored;
+    this.notices = notices;
+  }
+
+  ClusterModel read(Operators operators) {
+    FleetSnapshot seen =
+        Explanation.read(this, operators.namespace(), operator(operators)).snapshot();
+    PodReader pods = new PodReader(api, operators.namespace(), notices);
+    ClusterModel cluster =
+        new ClusterModel(seen.settings(), nodes, new PodModel(pods::on, pods::denial));
+    seen.policies().forEach(cluster.policies()::put);
+    seen.maintenancePolicies().values().forEach(cluster.maintenance()::apply);
+    seen.jobs().values().forEach(jobs -> jobs.forEach(cluster.jobs()::put));
+    for (NodeWrightView view : seen.nodeWrights().values()) {
+      cluster.nodeWrights().add(view);
+      // Where a ConfigMap cannot be read, a config change is measured against the stored spec.
+      view.spec().packages().values().forEach(spec -> cluster.createConfigMap(view, spec));
+    }
+    seen.configMaps().forEach(cluster.configMaps()::put);
+    return cluster;
+  }
+
+  @Override
+  public <T, V> List<V> list(String path, Class<T> kind, Function<T, Optional<V>> view) {
+    if (kind == Node.class) {
+      api.items(path, NodeList.class, nodes::add);
+      return List.of();
+    }
+    if (path.startsWith("/api/v1/pods") || path.endsWith(ApiServer.encoded(Keys.NODE_METADATA))) {
+      return List.of(); // workload pods are read on demand, and node metadata affects no rollout
+    }
+    for (PlanKind each : PlanKind.values()) {
+      if (each.path().equals(path)) {
+        return stored.all(each).stream()
+            .flatMap(json -> view.apply(JsonMapper.shared().treeToValue(json, kind)).stream())
+            .toList();
+      }
+    }
+    List<V> views = new ArrayList<>();
+    notices.tryRead(
+        "The operator's " + kind.getSimpleName() + "s",
+        () -> views.addAll(api.list(path, kind, view)));
+    return views;
+  }
+
+  private @Nullable Deployed operator(Operators operators) {
+    try {
+      return operators.required();
+    } catch (Failure e) {
+      notices.skip("The operator's settings (defaults assumed)", e.line());
+      return null;
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.nodewright.cli.plan;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.Selectors;
+import io.nodewright.engine.drain.BlockReason;
+import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.status.Texts;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Predicts the Eviction API's response from the current status of the PodDisruptionBudgets. A
+/// budget that allows one disruption allows them all in turn, because evicted pods are replaced.
+final class DisruptionBudgets {
+  private final Map<String, List<Entry>> byNamespace = new HashMap<>();
+
+  /// Why an eviction fails.
+  record Denial(BlockReason reason, String message) {}
+
+  private record Entry(LabelSelector selector, PodDisruptionBudget budget) {
+    String name() {
+      return budget.getMetadata().getName();
+    }
+  }
+
+  void add(PodDisruptionBudget budget) {
+    // A missing selector matches no pod, and an empty one matches all.
+    Optional.ofNullable(budget.getSpec().getSelector())
+        .flatMap(Selectors::parse)
+        .ifPresent(
+            selector ->
+                byNamespace
+                    .computeIfAbsent(budget.getMetadata().getNamespace(), _ -> new ArrayList<>())
+                    .add(new Entry(selector, budget)));
+  }
+
+  Optional<Denial> denial(Pod pod) {
+    List<Entry> matching =
+        byNamespace.getOrDefault(pod.getMetadata().getNamespace(), List.of()).stream()
+            .filter(each -> each.selector().matches(pod.getMetadata().getLabels()))
+            .toList();
+    if (matching.isEmpty() || "Pending".equals(pod.getStatus().getPhase())) {
+      return Optional.empty();
+    }
+    if (matching.size() > 1) {
+      String names = Texts.some(matching.stream().map(Entry::name).toList());
+      return Optional.of(
+          new Denial(
+              BlockReason.EVICTION_FAILED,
+              "the pod matches several PodDisruptionBudgets: " + names));
+    }
+    Entry only = matching.getFirst();
+    PodDisruptionBudgetStatus status = only.budget().getStatus();
+    int healthy = Absent.number(status.getCurrentHealthy(), 0);
+    int required = Absent.number(status.getDesiredHealthy(), 0);
+    boolean evictsUnhealthy =
+        "AlwaysAllow".equals(only.budget().getSpec().getUnhealthyPodEvictionPolicy())
+            || (required > 0 && healthy >= required);
+    if (Absent.number(status.getDisruptionsAllowed(), 0) > 0
+        || (evictsUnhealthy && !Readiness.isPodReady(pod))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Denial(
+            BlockReason.POD_DISRUPTION_BUDGET,
+            "%s allows no disruption: %d healthy, %d required"
+                .formatted(only.name(), healthy, required)));
+  }
+}

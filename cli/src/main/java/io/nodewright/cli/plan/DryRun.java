@@ -1,0 +1,45 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.api.legacy.Conversion;
+import io.nodewright.cli.cluster.ApiFailure;
+import io.nodewright.cli.cluster.ApiServer;
+import io.nodewright.cli.console.Documents;
+import io.nodewright.cli.console.Failure;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Finds out what the API server would store for a manifest.
+record DryRun(ApiServer api, Notices notices) {
+  /// Tells a missing RBAC permission from a denial by admission, which can also be a 403.
+  private static final Pattern UNAUTHORIZED = Pattern.compile("cannot (create|patch) resource");
+
+  /// Returns the object after the change. Without write permission it is computed locally.
+  ///
+  /// @param stored a missing node if the object is new
+  /// @throws Failure if the manifest is rejected
+  ObjectNode apply(PlanKind kind, Class<?> type, ObjectNode manifest, JsonNode stored) {
+    ObjectNode patch = ApplyPatch.of(manifest, stored);
+    ObjectNode merged = ApplyPatch.merge(stored, patch);
+    try {
+      byte[] response =
+          stored.isMissingNode()
+              ? api.dryRunCreate(kind.path(), merged)
+              : api.dryRunMerge(kind.path() + "/" + Conversion.name(stored), patch);
+      return (ObjectNode) JsonMapper.shared().readTree(response);
+    } catch (ApiFailure e) {
+      if (e.notFound() && stored.isMissingNode()) {
+        throw new Failure(
+            "the cluster has no %s CRD; upgrade the operator's chart".formatted(kind.kind()));
+      }
+      if (!e.forbidden() || !UNAUTHORIZED.matcher(e.line()).find()) {
+        // For a patch, this error quotes the whole object, including its status and env values.
+        throw new Failure(e.line().replaceFirst("^.*(?=strict decoding error: )", ""));
+      }
+      notices.skip("CRD schema and the cluster's admission policies", e.line());
+      StrictJson.check(ApplyPatch.merge(Documents.object(), patch), type);
+      return merged;
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.engine.Decision;
+import io.nodewright.engine.Engine;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.NodeActions;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Verdict;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Speeds up the middle of a batch. A reconcile takes time in proportion to the cluster's size, but
+/// while running nodes only move from stage to stage, no other node matters. Those rounds run on a
+/// snapshot of the running nodes alone. A round that does anything else is discarded, and repeated
+/// on the whole cluster.
+final class FastForward {
+  private final Engine engine = new Engine();
+  private final ClusterModel cluster;
+
+  FastForward(ClusterModel cluster) {
+    this.cluster = cluster;
+  }
+
+  /// Whether a decision on the whole cluster only advances running nodes, so that no other node has
+  /// to react to it.
+  static boolean mayFollow(NodeWrightView view, Decision decision) {
+    return decision.status().nodePriority().equals(view.status().nodePriority())
+        && decision.status().configUpdates().equals(view.status().configUpdates())
+        && decision.own().stream()
+            .allMatch(
+                each -> each instanceof Action.WriteStatus || each instanceof Action.RecordEvent)
+        && decision.nodes().stream()
+            .allMatch(each -> decision.podsWanted().contains(each.node()) || startsJob(each))
+        && nodes(decision).containsAll(decision.podsWanted());
+  }
+
+  /// Decides the round after `previous`; empty if that needs the whole cluster. Only the decisions'
+  /// node actions are valid.
+  List<Decision> next(Collection<Decision> previous, Instant now) {
+    List<Decision> decisions = new ArrayList<>();
+    Set<String> taken = new HashSet<>();
+    for (Decision before : previous) {
+      Set<String> running = nodes(before);
+      if (running.isEmpty()) {
+        continue;
+      }
+      Decision decision = engine.decide(snapshot(running), before.nodeWright(), now);
+      if (!Collections.disjoint(taken, running)
+          || !nodes(decision).equals(running)
+          || !local(decision)) {
+        return List.of();
+      }
+      taken.addAll(running);
+      decisions.add(decision);
+    }
+    return decisions;
+  }
+
+  private static boolean local(Decision decision) {
+    return decision.verdicts().stream()
+            .noneMatch(
+                each ->
+                    each.node().isEmpty()
+                        || each.reason().severity().compareTo(Verdict.Severity.HELD) >= 0)
+        && decision.nodes().stream()
+            .flatMap(each -> each.actions().stream())
+            .allMatch(
+                each ->
+                    !(each instanceof Action.PatchNode patch)
+                        || patch.edits().stream().allMatch(FastForward::local));
+  }
+
+  private static boolean local(NodeEdit edit) {
+    return edit instanceof NodeEdit.PutRecords
+        || edit instanceof NodeEdit.PutVersion
+        || edit instanceof NodeEdit.PutDrainStart
+        || edit instanceof NodeEdit.PreventScaleDown
+        || (edit instanceof NodeEdit.Remove(var keys)
+            && keys.equals(Set.of(NodeEdit.Key.DRAIN_START)));
+  }
+
+  private static boolean startsJob(NodeActions sequence) {
+    return sequence.actions().stream().anyMatch(Action.CreateStageJob.class::isInstance);
+  }
+
+  private static Set<String> nodes(Decision decision) {
+    return decision.nodes().stream().map(NodeActions::node).collect(Collectors.toSet());
+  }
+
+  private FleetSnapshot snapshot(Set<String> running) {
+    SortedMap<String, NodeView> nodes = new TreeMap<>();
+    running.forEach(name -> nodes.put(name, cluster.nodes().get(name)));
+    NodeWrightModel nodeWrights = new NodeWrightModel();
+    for (NodeWrightView view : cluster.nodeWrights().all().values()) {
+      nodeWrights.add(view);
+      nodeWrights.writeStatus(view, restrict(view.status(), running));
+    }
+    return cluster.snapshot(nodes, nodeWrights.all(), restrict(cluster.jobs().all(), running));
+  }
+
+  /// The engine would look for every node that a status names.
+  private static PublishedStatus restrict(PublishedStatus status, Set<String> nodes) {
+    return new PublishedStatus(
+        status.status(),
+        status.present(),
+        status.observedGeneration(),
+        restrict(status.nodeStatus(), nodes),
+        restrict(status.nodeState(), nodes),
+        status.nodesInProgress(),
+        status.completeNodes(),
+        status.packageList(),
+        status.conditions(),
+        restrict(status.nodePriority(), nodes),
+        status.nodeOrderOffset(),
+        restrict(status.nodeOrder(), nodes),
+        restrict(status.nodeBootIds(), nodes),
+        status.configUpdates(),
+        status.compartments());
+  }
+
+  private static <V> SortedMap<String, V> restrict(Map<String, V> all, Set<String> nodes) {
+    SortedMap<String, V> some = new TreeMap<>();
+    nodes.forEach(
+        name -> Optional.ofNullable(all.get(name)).ifPresent(value -> some.put(name, value)));
+    return some;
+  }
+}

@@ -1,0 +1,157 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.engine.action.InterruptJob;
+import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.lifecycle.InterruptRun;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.JobTemplate;
+import io.nodewright.engine.lifecycle.PackageRef;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/// The Jobs of a forecast. Every Job succeeds, and expires as soon as its result is recorded.
+final class JobModel {
+  private final Store<List<JobFacts>> byNode = new Store<>();
+  private int created;
+
+  SortedMap<String, List<JobFacts>> all() {
+    return byNode.all();
+  }
+
+  /// Adds or replaces a Job.
+  void put(JobFacts job) {
+    List<JobFacts> jobs = others(job);
+    if (!job.deleting() && !(job.processed() && job.phase() instanceof JobPhase.Complete)) {
+      jobs.add(job);
+      jobs.sort(Comparator.comparing(JobFacts::name));
+    }
+    store(job.key().node(), jobs);
+  }
+
+  void remove(JobFacts job) {
+    store(job.key().node(), others(job));
+  }
+
+  void create(StageJob job, String agentImage, Instant now) {
+    JobTemplate template =
+        JobTemplate.of(job.spec(), job.key().stage(), agentImage, job.configKeys());
+    create(job.key(), job.nodeWrightUid(), template, new TreeSet<>(), InterruptRun.NONE, now);
+  }
+
+  void create(InterruptJob job, String agentImage, Instant now) {
+    JobTemplate template =
+        JobTemplate.of(job.host(), job.key().stage(), agentImage, new TreeSet<>());
+    InterruptRun run = new InterruptRun(job.interrupt(), "", job.resourceId());
+    create(job.key(), job.nodeWrightUid(), template, job.covers(), run, now);
+  }
+
+  private void create(
+      JobKey key,
+      String owner,
+      JobTemplate template,
+      SortedSet<PackageRef> covers,
+      InterruptRun run,
+      Instant now) {
+    String name = "planned-" + ++created;
+    put(
+        new JobFacts(
+            key,
+            name,
+            name,
+            owner,
+            now,
+            now,
+            new JobPhase.Unfinished(),
+            false,
+            false,
+            false,
+            false,
+            0,
+            template,
+            covers,
+            -1,
+            false,
+            new TreeSet<>(),
+            run,
+            List.of()));
+  }
+
+  /// Completes the running Jobs and returns them.
+  List<JobFacts> complete(Instant now) {
+    List<JobFacts> running =
+        all().values().stream()
+            .flatMap(List::stream)
+            .filter(job -> job.phase() instanceof JobPhase.Unfinished && !job.suspended())
+            .toList();
+    running.forEach(job -> end(job, new JobPhase.Complete(now)));
+    return running;
+  }
+
+  void end(JobFacts seen, JobPhase phase) {
+    edit(seen, job -> copy(job, phase, job.processed(), job.suspended()));
+  }
+
+  void suspend(JobFacts seen, boolean suspended) {
+    edit(seen, job -> copy(job, job.phase(), job.processed(), suspended).withAttempts(List.of()));
+  }
+
+  void markProcessed(JobFacts seen) {
+    edit(seen, job -> copy(job, job.phase(), true, job.suspended()));
+  }
+
+  private void edit(JobFacts seen, UnaryOperator<JobFacts> change) {
+    onSameNode(seen).stream()
+        .filter(job -> job.name().equals(seen.name()))
+        .map(change)
+        .forEach(this::put);
+  }
+
+  private List<JobFacts> onSameNode(JobFacts job) {
+    return byNode.find(job.key().node()).orElse(List.of());
+  }
+
+  private List<JobFacts> others(JobFacts job) {
+    List<JobFacts> jobs = new ArrayList<>(onSameNode(job));
+    jobs.removeIf(each -> each.name().equals(job.name()));
+    return jobs;
+  }
+
+  private void store(String node, List<JobFacts> jobs) {
+    if (jobs.isEmpty()) {
+      byNode.remove(node);
+    } else {
+      byNode.put(node, jobs);
+    }
+  }
+
+  private static JobFacts copy(JobFacts job, JobPhase phase, boolean processed, boolean suspended) {
+    return new JobFacts(
+        job.key(),
+        job.name(),
+        job.uid(),
+        job.ownerUid(),
+        job.created(),
+        job.activeSince(),
+        phase,
+        processed,
+        suspended,
+        job.deleting(),
+        processed || job.hasTtl(),
+        job.failedAttempts(),
+        job.template(),
+        job.covers(),
+        job.restartAllowance(),
+        job.restartLimitExceeded(),
+        job.told(),
+        job.run(),
+        job.attempts());
+  }
+}

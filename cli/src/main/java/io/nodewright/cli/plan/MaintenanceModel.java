@@ -1,0 +1,83 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.engine.Decision;
+import io.nodewright.engine.Engine;
+import io.nodewright.engine.maintenance.Allocation;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/// The MaintenancePolicies of a forecast. Their health checks pass.
+final class MaintenanceModel {
+  private final Store<MaintenancePolicyView> policies = new Store<>();
+  private Instant deadline = Instant.MAX;
+
+  SortedMap<String, MaintenancePolicyView> all() {
+    return policies.all();
+  }
+
+  /// Adds a policy or replaces its spec and override.
+  void apply(MaintenancePolicyView wanted) {
+    MaintenancePolicyView before = policies.find(wanted.name()).orElse(wanted);
+    policies.put(wanted.name(), wanted.withStatus(before.status()));
+  }
+
+  /// Stores the engine's allocation of slots. Returns whether it changed anything.
+  boolean allocate(FleetSnapshot snapshot, Collection<Decision> decisions, Instant now) {
+    Map<String, List<String>> wanted =
+        decisions.stream().collect(Collectors.toMap(Decision::nodeWright, Decision::slotsWanted));
+    Allocation allocation = Engine.allocate(snapshot, wanted, Map.of(), now);
+    allocation.updates().forEach(policy -> policies.put(policy.name(), policy));
+    deadline = allocation.requeueAt();
+    return !allocation.updates().isEmpty();
+  }
+
+  /// The next deadline, if a window has yet to open or a slot to expire.
+  Optional<Instant> nextOpening() {
+    return Optional.of(deadline)
+        .filter(time -> time.isBefore(Instant.MAX))
+        .filter(_ -> all().values().stream().anyMatch(policy -> opensLater(policy.status())));
+  }
+
+  /// Reports the checks that the forecast takes for granted, and those that fail now.
+  void reportHealthChecks(Notices notices) {
+    for (MaintenancePolicyView policy : all().values()) {
+      if (policy.spec().nodeChecks().isEmpty() && policy.spec().prometheusChecks().isEmpty()) {
+        continue;
+      }
+      String subject = "Health checks of MaintenancePolicy " + policy.name();
+      notices.skip(subject, "assumed to pass");
+      if (!policy.status().healthFailure().isEmpty()) {
+        notices.warn(subject + " hold disruptions now: " + policy.status().healthFailure());
+      }
+      policy
+          .status()
+          .slots()
+          .forEach(
+              (node, slot) -> {
+                if (slot.phase() == MaintenanceSlot.Phase.UNHEALTHY) {
+                  notices.warn(
+                      "%s hold the slot of %s now: %s".formatted(subject, node, slot.message()));
+                }
+              });
+    }
+  }
+
+  private static boolean opensLater(MaintenanceStatus status) {
+    return status.nextWindow().isBefore(Instant.MAX)
+        || status.slots().values().stream()
+            .map(MaintenanceSlot::phase)
+            .anyMatch(
+                phase ->
+                    phase == MaintenanceSlot.Phase.SOAKING
+                        || phase == MaintenanceSlot.Phase.REVOKED);
+  }
+}

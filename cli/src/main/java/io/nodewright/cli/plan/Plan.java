@@ -1,0 +1,85 @@
+package io.nodewright.cli.plan;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/// The result of `plan`. Component names are the keys of its JSON output.
+///
+/// @param blockers what needs a person or a workload to act
+/// @param waits what delays a rollout but ends by itself
+/// @param unchecked what could not be read or predicted
+public record Plan(
+    Summary summary,
+    List<Resource> resources,
+    List<Rollout> rollouts,
+    List<Hold> blockers,
+    List<Hold> waits,
+    List<String> warnings,
+    List<String> unchecked) {
+
+  /// Totals over all rollouts.
+  ///
+  /// @param changes whether a resource of the input changes or has work left
+  /// @param nodes nodes that run at least one stage
+  /// @param maxNodesDown the most nodes cordoned for a rollout at one time
+  public record Summary(
+      boolean changes,
+      int nodes,
+      int batches,
+      int reboots,
+      int serviceRestarts,
+      int evictions,
+      int maxNodesDown) {}
+
+  /// An object of the input.
+  public record Resource(String kind, String name, Change change) {}
+
+  /// What happens to an object.
+  public enum Change {
+    CREATE,
+    UPDATE,
+    DELETE,
+    UNCHANGED;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /// What one NodeWright does.
+  ///
+  /// @param finishes whether it reaches its end once the pods that block drains are gone
+  public record Rollout(
+      String nodeWright,
+      boolean finishes,
+      int selected,
+      List<String> entering,
+      List<String> leaving,
+      List<Group> groups,
+      List<Batch> batches,
+      List<Eviction> evictions) {}
+
+  /// Nodes that do the same work.
+  ///
+  /// @param stages in order, by `package:version`
+  /// @param interrupts in order, after merging
+  public record Group(
+      List<String> nodes, Map<String, List<String>> stages, List<Disruption> interrupts) {}
+
+  /// One interrupt of a node.
+  public record Disruption(String type, List<String> services) {}
+
+  /// Nodes that are admitted together.
+  ///
+  /// @param started whether they were admitted before the plan was made
+  public record Batch(String compartment, boolean started, List<String> nodes) {}
+
+  /// A pod that a drain evicts or deletes.
+  public record Eviction(String node, String namespace, String name) {}
+
+  /// A wait reason and its nodes; none if it applies to the whole NodeWright.
+  public record Hold(
+      String nodeWright, String reason, String message, String remedy, List<String> nodes) {}
+}

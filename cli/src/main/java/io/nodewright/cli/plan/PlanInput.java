@@ -1,0 +1,69 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.api.Keys;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.migrate.ManifestFile;
+import io.nodewright.cli.migrate.ManifestObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// The change to preview.
+///
+/// @param objects to apply, policies first
+/// @param deletions names of NodeWrights
+/// @param skippedKinds kinds of other API groups that the files contain
+public record PlanInput(
+    List<ManifestObject> objects, SortedSet<String> deletions, SortedSet<String> skippedKinds) {
+
+  /// Reads files, directories and stdin.
+  ///
+  /// @throws Failure if they are malformed, contradict each other or contain nothing to plan
+  public static PlanInput read(List<String> files, List<String> deletions) {
+    List<ManifestObject> objects = new ArrayList<>();
+    SortedSet<String> skipped = new TreeSet<>();
+    for (ManifestFile file :
+        files.stream().flatMap(name -> ManifestFile.read(name).stream()).distinct().toList()) {
+      for (ManifestObject object : ManifestObject.parse(file)) {
+        if (relevant(object)) {
+          objects.add(object);
+        } else {
+          skipped.add(object.kind());
+        }
+      }
+    }
+    if (objects.isEmpty() && !files.isEmpty()) {
+      throw new Failure("the input has nothing to plan; expected " + PlanKind.expected());
+    }
+    requireUniqueNames(objects, deletions);
+    objects.sort(Comparator.comparing(PlanKind::of));
+    return new PlanInput(objects, new TreeSet<>(deletions), skipped);
+  }
+
+  /// A NodeWright with a mistyped API group must be reported, not skipped.
+  private static boolean relevant(ManifestObject object) {
+    return object.apiVersion().startsWith(Keys.PREFIX)
+        || object.apiVersion().startsWith(Keys.LEGACY_PREFIX)
+        || object.kind().equals(PlanKind.NODEWRIGHT.kind());
+  }
+
+  private static void requireUniqueNames(List<ManifestObject> objects, List<String> deletions) {
+    Map<String, String> sources = new HashMap<>();
+    deletions.forEach(name -> sources.put(PlanKind.NODEWRIGHT.kind() + " " + name, "--delete"));
+    for (ManifestObject object : objects) {
+      if (object.name().isEmpty()) {
+        throw new Failure(object.source() + ": metadata.name is required and must be a string");
+      }
+      String id = PlanKind.of(object).kind() + " " + object.name();
+      String other = sources.put(id, object.source());
+      if (other != null) {
+        throw new Failure(
+            "%s: %s also appears in %s; keep one".formatted(object.source(), id, other));
+      }
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.api.Keys;
+import io.nodewright.api.legacy.LegacyKind;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.migrate.ManifestObject;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The kinds that a plan takes. Policies come first, because NodeWrights refer to them.
+enum PlanKind {
+  DEPLOYMENT_POLICY("DeploymentPolicy", "deploymentpolicies"),
+  MAINTENANCE_POLICY("MaintenancePolicy", "maintenancepolicies"),
+  NODEWRIGHT("NodeWright", "nodewrights");
+
+  private final String kind;
+  private final String plural;
+
+  PlanKind(String kind, String plural) {
+    this.kind = kind;
+    this.plural = plural;
+  }
+
+  /// The kind of an object, or the kind that a legacy object migrates to.
+  static PlanKind of(ManifestObject object) {
+    String target =
+        switch (object.apiVersion()) {
+          case Keys.GROUP_VERSION -> object.kind();
+          case LegacyKind.API_VERSION ->
+              LegacyKind.named(object.kind()).map(LegacyKind::targetKind).orElse("");
+          default -> "";
+        };
+    for (PlanKind each : values()) {
+      if (each.kind.equals(target)) {
+        return each;
+      }
+    }
+    throw new Failure(
+        "%s: unknown kind \"%s\" in %s; expected %s"
+            .formatted(object.source(), object.kind(), object.apiVersion(), expected()));
+  }
+
+  static String expected() {
+    return Stream.of(values()).map(PlanKind::kind).collect(Collectors.joining(" or "))
+        + " in "
+        + Keys.GROUP_VERSION;
+  }
+
+  String kind() {
+    return kind;
+  }
+
+  String path() {
+    return "/apis/" + Keys.GROUP_VERSION + "/" + plural;
+  }
+}

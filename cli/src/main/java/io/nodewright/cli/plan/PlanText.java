@@ -1,0 +1,184 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.cli.console.Format;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// Renders a plan for people. Long lists are shortened unless the format is wide.
+public final class PlanText {
+  private static final int NAMES = 6;
+  private static final int ROWS = 10;
+
+  private final List<String> lines = new ArrayList<>();
+  private final boolean wide;
+
+  private PlanText(Format format) {
+    this.wide = format == Format.WIDE;
+  }
+
+  /// The summary, then what needs attention, then each rollout.
+  public static List<String> lines(Plan plan, Format format) {
+    PlanText text = new PlanText(format);
+    text.summary(plan);
+    text.holds("Blockers", plan.blockers());
+    text.holds("Waits", plan.waits());
+    text.section("Warnings", plan.warnings());
+    text.section("Unchecked", plan.unchecked());
+    plan.rollouts().forEach(rollout -> text.rollout(rollout, plan));
+    return text.lines;
+  }
+
+  private void summary(Plan plan) {
+    Plan.Summary sum = plan.summary();
+    if (!sum.changes()) {
+      lines.add("No changes.");
+    }
+    if (sum.nodes() > 0) {
+      lines.add(
+          "Plan: %s in %d %s; %s, %s, %s; %s."
+              .formatted(
+                  count(sum.nodes(), "node"),
+                  sum.batches(),
+                  sum.batches() == 1 ? "batch" : "batches",
+                  count(sum.reboots(), "reboot"),
+                  count(sum.serviceRestarts(), "service restart"),
+                  count(sum.evictions(), "eviction"),
+                  sum.maxNodesDown() == 0
+                      ? "no node is cordoned"
+                      : "at most " + count(sum.maxNodesDown(), "node") + " down at once"));
+    } else if (sum.changes()) {
+      lines.add("Plan: no stage runs on any node.");
+    }
+    if (!plan.unchecked().isEmpty()) {
+      lines.add("This plan may be incomplete; see Unchecked.");
+    }
+    plan.resources()
+        .forEach(
+            each -> lines.add("  %s %s: %s".formatted(each.kind(), each.name(), each.change())));
+  }
+
+  private void section(String title, List<String> rows) {
+    if (!rows.isEmpty()) {
+      lines.add("");
+      lines.add(title + ":");
+      rows.forEach(row -> lines.add("  " + row));
+    }
+  }
+
+  private void holds(String title, List<Plan.Hold> holds) {
+    Map<List<String>, List<Plan.Hold>> alike = new LinkedHashMap<>();
+    for (Plan.Hold hold : holds) {
+      alike
+          .computeIfAbsent(
+              List.of(hold.nodeWright(), hold.reason(), hold.remedy()), _ -> new ArrayList<>())
+          .add(hold);
+    }
+    List<String> rows = new ArrayList<>();
+    for (List<Plan.Hold> group : alike.values()) {
+      Plan.Hold first = group.getFirst();
+      rows.add(first.nodeWright() + ": " + first.reason());
+      shortened(group.stream().map(this::cause).toList()).forEach(row -> rows.add("  " + row));
+      if (!first.remedy().isEmpty()) {
+        rows.add("  Remedy: " + first.remedy());
+      }
+    }
+    section(title, rows);
+  }
+
+  private String cause(Plan.Hold hold) {
+    return hold.nodes().isEmpty() ? hold.message() : names(hold.nodes()) + ": " + hold.message();
+  }
+
+  private void rollout(Plan.Rollout rollout, Plan plan) {
+    boolean inInput =
+        plan.resources().stream()
+            .anyMatch(
+                each ->
+                    each.kind().equals(PlanKind.NODEWRIGHT.kind())
+                        && each.name().equals(rollout.nodeWright()));
+    lines.add("");
+    lines.add(
+        "NodeWright %s%s: %s selected%s"
+            .formatted(
+                rollout.nodeWright(),
+                inInput ? "" : " (not in the input)",
+                count(rollout.selected(), "node"),
+                rollout.finishes() ? "" : "; does not finish"));
+    if (!rollout.entering().isEmpty()) {
+      lines.add("  Entering scope: " + names(rollout.entering()));
+    }
+    if (!rollout.leaving().isEmpty()) {
+      lines.add("  Leaving scope: " + names(rollout.leaving()));
+    }
+    rollout.groups().forEach(this::group);
+    list(
+        "Batches",
+        IntStream.range(0, rollout.batches().size())
+            .mapToObj(i -> batch(i + 1, rollout.batches().get(i)))
+            .toList());
+    Map<String, List<String>> pods = new LinkedHashMap<>();
+    for (Plan.Eviction pod : rollout.evictions()) {
+      pods.computeIfAbsent(pod.node(), _ -> new ArrayList<>())
+          .add(pod.namespace() + "/" + pod.name());
+    }
+    list(
+        "Evictions",
+        pods.entrySet().stream()
+            .map(each -> each.getKey() + ": " + names(each.getValue()))
+            .toList());
+  }
+
+  private void group(Plan.Group group) {
+    lines.add(
+        "  Stages on %s (%s):"
+            .formatted(count(group.nodes().size(), "node"), names(group.nodes())));
+    group
+        .stages()
+        .forEach((ref, stages) -> lines.add("    " + ref + "  " + String.join(", ", stages)));
+    for (Plan.Disruption each : group.interrupts()) {
+      lines.add(
+          ("    Interrupt: " + each.type() + " " + String.join(", ", each.services()))
+              .stripTrailing());
+    }
+  }
+
+  private String batch(int number, Plan.Batch batch) {
+    return "%d. %s%s%s: %s"
+        .formatted(
+            number,
+            count(batch.nodes().size(), "node"),
+            batch.compartment().equals(CompartmentSpec.DEFAULT) ? "" : " in " + batch.compartment(),
+            batch.started() ? ", already started" : "",
+            names(batch.nodes()));
+  }
+
+  private void list(String title, List<String> rows) {
+    if (!rows.isEmpty()) {
+      lines.add("  " + title + ":");
+      shortened(rows).forEach(row -> lines.add("    " + row));
+    }
+  }
+
+  private List<String> shortened(List<String> rows) {
+    if (wide || rows.size() <= ROWS + 1) {
+      return rows;
+    }
+    List<String> shown = new ArrayList<>(rows.subList(0, ROWS));
+    shown.add("and %d more; use -o wide to list them".formatted(rows.size() - ROWS));
+    return shown;
+  }
+
+  private String names(List<String> names) {
+    return wide || names.size() <= NAMES
+        ? String.join(", ", names)
+        : String.join(", ", names.subList(0, NAMES)) + " and " + (names.size() - NAMES) + " more";
+  }
+
+  private static String count(int number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+}

@@ -1,0 +1,139 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.engine.drain.Barrier;
+import io.nodewright.engine.drain.DrainBlocker;
+import io.nodewright.engine.drain.PodRef;
+import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.drain.Refused;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.PodsSeen;
+import io.nodewright.engine.status.Verdict;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/// The workload pods of a forecast. Evicted pods disappear at once and are not rescheduled.
+final class PodModel {
+  private final Function<String, List<PodView>> podsOfNode;
+  private final Function<PodRef, Optional<DisruptionBudgets.Denial>> denials;
+  private final Map<String, List<PodView>> byNode = new HashMap<>();
+  private final Map<String, Set<String>> watched = new HashMap<>();
+  private final SortedMap<String, List<Refused>> refused = new TreeMap<>();
+  private final Map<String, List<Plan.Eviction>> evictions = new HashMap<>();
+
+  PodModel(
+      Function<String, List<PodView>> podsOfNode,
+      Function<PodRef, Optional<DisruptionBudgets.Denial>> denials) {
+    this.podsOfNode = podsOfNode;
+    this.denials = denials;
+  }
+
+  /// Shows the engine the pods of these nodes. Returns whether any node is new.
+  boolean watch(String nodeWright, Set<String> nodes, Instant now) {
+    for (String node : nodes) {
+      byNode.computeIfAbsent(
+          node,
+          _ ->
+              podsOfNode.apply(node).stream()
+                  .filter(pod -> !pod.terminating() || pod.termination().stuckAt().isBefore(now))
+                  .toList());
+    }
+    boolean added = !watched.getOrDefault(nodeWright, Set.of()).containsAll(nodes);
+    watched.put(nodeWright, nodes);
+    return added;
+  }
+
+  PodsSeen snapshot(Collection<NodeWrightView> nodeWrights) {
+    SortedMap<String, List<PodView>> onNodes = new TreeMap<>();
+    watched.values().forEach(nodes -> nodes.forEach(node -> onNodes.put(node, on(node))));
+    SortedMap<String, PodsSeen.Guarded> guarded = new TreeMap<>();
+    for (NodeWrightView each : nodeWrights) {
+      // The engine also finds protected pods among a watched node's pods.
+      guarded.put(each.name(), new PodsSeen.Guarded(each.spec().protectedPods(), ByName.empty()));
+    }
+    return new PodsSeen(onNodes, guarded, ByName.copyOf(refused));
+  }
+
+  List<Plan.Eviction> evictions(String nodeWright) {
+    return evictions.getOrDefault(nodeWright, List.of());
+  }
+
+  void evict(PodRef pod, String node, String nodeWright, Instant now) {
+    if (checkEviction(pod, node, nodeWright, now)) {
+      delete(pod, node, nodeWright);
+    }
+  }
+
+  void delete(PodRef pod, String node, String nodeWright) {
+    if (remove(node, each -> each.ref().equals(pod))) {
+      evictions
+          .computeIfAbsent(nodeWright, _ -> new ArrayList<>())
+          .add(new Plan.Eviction(node, pod.namespace(), pod.name()));
+    }
+  }
+
+  boolean checkEviction(PodRef pod, String node, String nodeWright, Instant now) {
+    Optional<DisruptionBudgets.Denial> denial = denials.apply(pod);
+    if (denial.isPresent()) {
+      List<Refused> all = new ArrayList<>(refused.getOrDefault(node, List.of()));
+      all.add(new Refused(pod, nodeWright, denial.get().message(), now, denial.get().reason(), 1));
+      refused.put(node, all);
+    } else {
+      byNode.put(
+          node,
+          on(node).stream()
+              .map(each -> each.ref().equals(pod) ? each.withDisruptionAllowed() : each)
+              .toList());
+    }
+    return denial.isEmpty();
+  }
+
+  /// Removes the pods behind a wait, as if somebody had dealt with them, so that the forecast can
+  /// show the rest of the rollout. Returns false if no pod causes the wait.
+  boolean unblock(Verdict.Reason reason, NodeView node, NodeWrightView nodeWright) {
+    String name = node.name();
+    if (reason == Verdict.Reason.WAITS_FOR_PROTECTED_PODS) {
+      List<PodRef> holding = Barrier.holding(nodeWright.spec().protectedPods(), on(name));
+      return remove(name, pod -> holding.contains(pod.ref()));
+    }
+    if (reason == Verdict.Reason.POD_STUCK_TERMINATING) {
+      return remove(name, PodView::terminating);
+    }
+    if (reason != Verdict.Reason.DRAIN_BLOCKED) {
+      return false;
+    }
+    List<DrainBlocker> blockers = node.record(nodeWright.name()).drainBlocked();
+    List<PodRef> blocking =
+        on(name).stream()
+            .map(PodView::ref)
+            .filter(pod -> blockers.stream().anyMatch(each -> each.isOf(pod)))
+            .toList();
+    blocking.forEach(pod -> delete(pod, name, nodeWright.name()));
+    if (!blocking.isEmpty()) {
+      refused.remove(name);
+    }
+    return !blocking.isEmpty();
+  }
+
+  private List<PodView> on(String node) {
+    return byNode.getOrDefault(node, List.of());
+  }
+
+  private boolean remove(String node, Predicate<PodView> gone) {
+    List<PodView> left = new ArrayList<>(on(node));
+    boolean changed = left.removeIf(gone);
+    byNode.replace(node, left);
+    return changed;
+  }
+}

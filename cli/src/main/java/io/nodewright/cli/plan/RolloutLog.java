@@ -1,0 +1,121 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.Compartments;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.PublishedStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Records what one NodeWright does during a forecast.
+final class RolloutLog {
+  private final NodeWrightView nodeWright;
+  private final Map<String, String> compartmentOf;
+  private final List<Plan.Batch> batches = new ArrayList<>();
+  private final SortedMap<String, Work> work = new TreeMap<>();
+  private final Map<String, List<String>> awaitingWork = new HashMap<>();
+  private PublishedStatus previous = PublishedStatus.NONE;
+
+  private record Work(Map<String, List<String>> stages, List<Plan.Disruption> interrupts) {}
+
+  RolloutLog(NodeWrightView nodeWright, ClusterModel cluster) {
+    this.nodeWright = nodeWright;
+    SortedMap<String, Map<String, String>> labels = new TreeMap<>();
+    cluster.nodes().selectedBy(nodeWright).forEach((name, node) -> labels.put(name, node.labels()));
+    this.compartmentOf =
+        cluster
+            .policies()
+            .find(nodeWright.spec().deploymentPolicy())
+            .map(
+                policy ->
+                    new Compartments(policy.defaults(), policy.compartments())
+                        .assign(labels, ByName.empty()))
+            .orElse(ByName.empty());
+    addBatches(nodeWright.status(), true);
+  }
+
+  NodeWrightView nodeWright() {
+    return nodeWright;
+  }
+
+  void statusWritten(PublishedStatus status) {
+    addBatches(status, false);
+  }
+
+  void jobCompleted(JobFacts job) {
+    awaitingWork.remove(job.key().node());
+    Work done =
+        work.computeIfAbsent(
+            job.key().node(), _ -> new Work(new LinkedHashMap<>(), new ArrayList<>()));
+    for (PackageRef ref : job.covers().isEmpty() ? Set.of(job.key().ref()) : job.covers()) {
+      done.stages()
+          .computeIfAbsent(ref.shown(), _ -> new ArrayList<>())
+          .add(job.key().stage().word());
+    }
+    if (job.run().interrupt() instanceof Interrupt.Of(var type, var services)) {
+      done.interrupts()
+          .add(
+              new Plan.Disruption(
+                  type.word(), type == Interrupt.Type.SERVICE ? services : List.of()));
+    }
+  }
+
+  boolean ranStages() {
+    return !work.isEmpty();
+  }
+
+  /// Omits batches in which nothing runs, such as that of nodes which failed earlier.
+  List<Plan.Batch> batches() {
+    return batches.stream()
+        .filter(batch -> batch.nodes().stream().anyMatch(work::containsKey))
+        .toList();
+  }
+
+  /// Largest first.
+  List<Plan.Group> groups() {
+    Map<Work, List<String>> nodes = new LinkedHashMap<>();
+    work.forEach((node, done) -> nodes.computeIfAbsent(done, _ -> new ArrayList<>()).add(node));
+    return nodes.entrySet().stream()
+        .map(
+            each ->
+                new Plan.Group(each.getValue(), each.getKey().stages(), each.getKey().interrupts()))
+        .sorted(Comparator.comparingInt(group -> -group.nodes().size()))
+        .toList();
+  }
+
+  private void addBatches(PublishedStatus status, boolean started) {
+    SortedMap<String, List<String>> admitted = new TreeMap<>();
+    for (String node : status.nodePriority().keySet()) {
+      if (newlyAdmitted(node, status)) {
+        String compartment = compartmentOf.getOrDefault(node, CompartmentSpec.DEFAULT);
+        List<String> batch = admitted.computeIfAbsent(compartment, _ -> new ArrayList<>());
+        batch.add(node);
+        List<String> skippedBy = awaitingWork.put(node, batch);
+        if (skippedBy != null) {
+          skippedBy.remove(node);
+        }
+      }
+    }
+    admitted.forEach(
+        (compartment, nodes) -> batches.add(new Plan.Batch(compartment, started, nodes)));
+    previous = status;
+  }
+
+  /// A node that its batch skipped can join the next one in the same write, with a later position.
+  private boolean newlyAdmitted(String node, PublishedStatus status) {
+    return !previous.nodePriority().containsKey(node)
+        || status.nodeOrder().getOrDefault(node, 0)
+            > previous.nodeOrder().getOrDefault(node, Integer.MAX_VALUE);
+  }
+}

@@ -1,0 +1,119 @@
+package io.nodewright.cli.plan;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.maintenance.MaintenancePolicies;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.resource.PolicyViews;
+import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.snapshot.EngineSettings;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/// Fast-forwarding never changes a forecast.
+class ForecastTest {
+  private static final int NODES = 9;
+  private static final String POLICY =
+      """
+      metadata: {name: zones}
+      spec:
+        default: {budget: {percent: 100}, strategy: {exponential: {}}}
+        compartments: [{name: a, selector: {matchLabels: {zone: z0}}, budget: {percent: 70}}]
+      """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      interruptionBudget: {count: 2}    | interruptionBudget: {percent: 40} | ''
+      deploymentPolicy: zones           | serial: true                      | ''
+      priority: 1, sequencing: all      | deploymentPolicy: zones           | ''
+      interruptionBudget: {percent: 50} | priority: 1                       | maxUnavailable: 30%, soak: 1h
+      interruptionBudget: {count: 4}    | deploymentPolicy: zones           | topology: {key: zone, maxDomains: 1}
+      """)
+  void installConfigChangeAndDeletion(String first, String second, String maintenance) {
+    ClusterModel fast = cluster(maintenance);
+    ClusterModel full = cluster(maintenance);
+    Instant now = Instant.parse("2030-01-01T00:00:00Z");
+    for (String step : List.of("install", "change", "delete")) {
+      for (ClusterModel cluster : List.of(fast, full)) {
+        change(cluster, "first", first, step);
+        change(cluster, "second", second, step);
+      }
+      now = now.plus(Duration.ofDays(7));
+      assertEquals(
+          outcome(new Forecast(full, now).runWithoutFastForward()),
+          outcome(new Forecast(fast, now).run()),
+          step);
+    }
+    assertEquals(Map.of(), fast.nodeWrights().all());
+  }
+
+  private static List<Object> outcome(Forecast.Result result) {
+    List<Object> outcome = new ArrayList<>(List.of(result.maxNodesDown()));
+    for (RolloutLog log : result.rollouts()) {
+      assertEquals(List.of(), result.blockers().of(log.nodeWright().name()));
+      assertEquals(NODES, log.groups().getFirst().nodes().size());
+      assertEquals(
+          NODES,
+          log.batches().stream().flatMap(batch -> batch.nodes().stream()).distinct().count());
+      outcome.addAll(List.of(log.batches(), log.groups()));
+    }
+    return outcome;
+  }
+
+  private static void change(ClusterModel cluster, String name, String spec, String step) {
+    if (step.equals("delete")) {
+      cluster.nodeWrights().delete(name);
+    } else {
+      String manifest =
+          """
+      metadata: {name: %s}
+      spec: {%s, packages: {
+        base: {version: 1.0.0, image: base, configMap: {key: %s}, configInterrupts: {key: {type: reboot}}},
+        boot: {version: 1.0.0, image: boot, dependsOn: {base: 1.0.0}, interrupt: {type: reboot}, uninstall: {enabled: true}}}}
+      """
+              .formatted(name, spec, step);
+      cluster.nodeWrights().apply(NodeWrightViews.of(parse(manifest, NodeWright.class)));
+    }
+  }
+
+  private static ClusterModel cluster(String maintenance) {
+    ClusterModel cluster =
+        new ClusterModel(
+            EngineSettings.standard("agent", "v0.21.0"),
+            new NodeModel(),
+            new PodModel(_ -> List.of(), _ -> Optional.empty()));
+    for (int i = 0; i < NODES; i++) {
+      String node =
+          """
+          metadata: {name: n%d, labels: {zone: z%d}}
+          spec: {}
+          status: {nodeInfo: {bootID: b}, conditions: [{type: Ready, status: "True"}]}
+          """
+              .formatted(i, i % 3);
+      cluster.nodes().add(parse(node, Node.class));
+    }
+    cluster.policies().put("zones", PolicyViews.of(parse(POLICY, DeploymentPolicy.class)));
+    if (!maintenance.isEmpty()) {
+      String policy = "{metadata: {name: all}, spec: {%s}}".formatted(maintenance);
+      cluster.maintenance().apply(MaintenancePolicies.view(parse(policy, MaintenancePolicy.class)));
+    }
+    return cluster;
+  }
+
+  private static <T> T parse(String yaml, Class<T> type) {
+    return YAMLMapper.shared().readValue(yaml, type);
+  }
+}
