@@ -162,9 +162,7 @@ public record NodePlan(
 
   /// The watch stays open between stages, because reopening it takes a list and a TLS handshake.
   private static boolean podsWanted(NodeContext node) {
-    return node.drain().needed()
-        || (node.record().cordons()
-            && node.ownJobs().stream().anyMatch(JobFacts::awaitsProcessing));
+    return node.drain().needed() || (node.record().cordons() && !node.complete());
   }
 
   private static boolean completeAfter(
