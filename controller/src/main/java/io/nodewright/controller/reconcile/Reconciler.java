@@ -11,7 +11,9 @@ import io.nodewright.controller.publish.OrphanEvents;
 import io.nodewright.controller.publish.StatusWriter;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.PlanMemory;
+import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.status.PublishedStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -51,6 +53,7 @@ public final class Reconciler {
   private final BooleanSupplier mayDecide;
   private final Scheduler clock;
   private final Map<String, Integer> bugs = new HashMap<>();
+  private final Map<String, PublishedStatus> lastStatus = new HashMap<>();
 
   /// What each NodeWright has already reported. After a restart it is reported again.
   private final Map<String, SortedMap<String, String>> told = new HashMap<>();
@@ -129,6 +132,9 @@ public final class Reconciler {
       int room =
           backlog.room(seen.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
       Decision decision = planner.decide(seen, nodeWright, now, memory, room);
+      if (reporting && actsOnDroppedMember(decision)) {
+        return FIRST_RETRY;
+      }
       decision.logs().forEach(line -> LOG.atInfo().addKeyValue("nodewright", nodeWright).log(line));
       told.put(nodeWright, decision.told());
       pods.want(nodeWright, decision.podsWanted());
@@ -138,6 +144,7 @@ public final class Reconciler {
       if (reporting) {
         decision.stageEvents().forEach(events::record);
       } else {
+        lastStatus.put(nodeWright, decision.status());
         runner.startOwn(decision);
       }
       hooks.decided(seen, decision);
@@ -150,10 +157,23 @@ public final class Reconciler {
     }
   }
 
+  /// A node that was reset just after it completed must not start while its membership is being
+  /// removed.
+  private boolean actsOnDroppedMember(Decision decision) {
+    PublishedStatus inFlight = lastStatus.getOrDefault(decision.nodeWright(), PublishedStatus.NONE);
+    return decision.nodes().stream()
+        .map(NodeActions::node)
+        .anyMatch(
+            node ->
+                decision.status().nodePriority().containsKey(node)
+                    && !inFlight.nodePriority().containsKey(node));
+  }
+
   /// Prunes by snapshot, because a delete event can race with the response to our last write.
   private void forgetAllBut(Set<String> nodeWrights) {
     told.keySet().retainAll(nodeWrights);
     bugs.keySet().retainAll(nodeWrights);
+    lastStatus.keySet().retainAll(nodeWrights);
     statuses.only(nodeWrights);
   }
 
