@@ -172,15 +172,15 @@ requiredDuringSchedulingIgnoredDuringExecution:
 {{- if $v.controllerManager.manager.resources -}}
 {{- toYaml $v.controllerManager.manager.resources -}}
 {{- else -}}
-{{- $nodes := float64 $v.estimatedNodeCount -}}
-{{- $factor := maxf 1 (mulf 0.4 (float64 $v.estimatedPackageCount)) -}}
-{{- $cpu := max 1000 (int64 (floor (addf 0.0000001 (mulf 1.6 $nodes $factor)))) -}}
+{{- $nodes := int64 $v.estimatedNodeCount -}}
+{{- $memory := max 512 (add 384 (div (mul $nodes (add1 (int64 $v.estimatedPackageCount))) 20)) -}}
+{{- $cpu := add 1000 (div $nodes 10) -}}
 limits:
   cpu: {{ $cpu }}m
-  memory: {{ max 512 (int64 (floor (addf 0.0000001 (mulf 0.8 $nodes $factor)))) }}Mi
+  memory: {{ $memory }}Mi
 requests:
-  cpu: {{ max 500 (div $cpu 2) }}m
-  memory: {{ max 256 (int64 (floor (addf 0.0000001 (mulf 0.45 $nodes)))) }}Mi
+  cpu: {{ div $cpu 2 }}m
+  memory: {{ div $memory 2 }}Mi
 {{- end -}}
 {{- end -}}
 

@@ -36,6 +36,21 @@ public final class Fixtures {
     return EngineSettings.standard("example/agent:7.0.0", "v0.21.0");
   }
 
+  static EngineSettings reapplying() {
+    EngineSettings s = settings();
+    return new EngineSettings(
+        s.agentImage(),
+        s.operatorVersion(),
+        s.runtimeRequiredTaint(),
+        s.legacyEnabled(),
+        true,
+        s.stageTimeout(),
+        s.backoffLimit(),
+        s.ttlSucceeded(),
+        s.ttlFailed(),
+        s.idleInterval());
+  }
+
   public static NodeBuilder aNode(String name) {
     return new NodeBuilder(name);
   }

@@ -17,7 +17,6 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.rollout.Budget;
-import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
@@ -620,7 +619,7 @@ class InterruptFlowTest {
         row(
             "I88 L91 a node that is reset after its own reboot keeps its cordon and gives it back",
             () -> {
-              TestFleet fleet = new TestFleet().settings(reapplying()).nodes("n1");
+              TestFleet fleet = new TestFleet().settings(Fixtures.reapplying()).nodes("n1");
               fleet.nodeWright(aNodeWright("nw").with(reboot("a"))).settle();
               fleet.complete("n1", "a").settle().complete("n1", "a").settle();
               assertEquals("interrupt", fleet.running("n1", "a"));
@@ -915,21 +914,6 @@ class InterruptFlowTest {
 
   private static Fixtures.PackageBuilder going(String name) {
     return services(name, "x").uninstall(true, false);
-  }
-
-  private static EngineSettings reapplying() {
-    EngineSettings s = Fixtures.settings();
-    return new EngineSettings(
-        s.agentImage(),
-        s.operatorVersion(),
-        s.runtimeRequiredTaint(),
-        s.legacyEnabled(),
-        true,
-        s.stageTimeout(),
-        s.backoffLimit(),
-        s.ttlSucceeded(),
-        s.ttlFailed(),
-        s.idleInterval());
   }
 
   private static TestFleet fleet(Fixtures.PackageBuilder... packages) {

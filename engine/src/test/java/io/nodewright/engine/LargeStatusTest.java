@@ -14,7 +14,11 @@ import org.junit.jupiter.api.Test;
 class LargeStatusTest {
 
   private static TestFleet fleet(int nodes) {
-    return new TestFleet()
+    return fleet(new TestFleet(), nodes);
+  }
+
+  private static TestFleet fleet(TestFleet empty, int nodes) {
+    return empty
         .nodes(IntStream.range(0, nodes).mapToObj(LargeStatusTest::name).toArray(String[]::new))
         .nodeWright(aNodeWright("nw").with(aPackage("a", "1.0.0")))
         .maxStarts(0)
@@ -49,6 +53,15 @@ class LargeStatusTest {
 
     assertEquals("1/1200", write.status().completeNodes());
     assertFalse(write.urgent());
+  }
+
+  @Test
+  void membersLeaveRoomForBootIdsIfRebootsAreTracked() {
+    PublishedStatus status =
+        fleet(new TestFleet().settings(Fixtures.reapplying()), 1_200).published("nw");
+
+    assertEquals(1_200, status.nodeBootIds().size());
+    assertFalse(status.nodePriority().isEmpty());
   }
 
   @Test

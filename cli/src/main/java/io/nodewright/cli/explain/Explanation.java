@@ -6,6 +6,7 @@ import io.nodewright.cli.cluster.Lister;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
+import io.nodewright.engine.PlanMemory;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
@@ -109,18 +110,21 @@ public final class Explanation {
     if (hold.isPresent()) {
       return List.of(new Finding(nodeWright, hold.get()));
     }
-    Decision first = engine.decide(seen, nodeWright, now);
+    Decision first = decide(seen, nodeWright, now);
     SortedSet<String> wanted = new TreeSet<>(first.podsWanted());
     Decision decision =
-        wanted.isEmpty()
-            ? first
-            : engine.decide(reading.withPods(seen, wanted, now), nodeWright, now);
+        wanted.isEmpty() ? first : decide(reading.withPods(seen, wanted, now), nodeWright, now);
     HeldNodes stored =
         HeldNodes.of(
             nodeWright(nodeWright).map(NodeWrightView::status).orElse(PublishedStatus.NONE));
     return decision.verdicts().stream()
         .map(each -> new Finding(nodeWright, completed(nodeWright, each, stored)))
         .toList();
+  }
+
+  /// The operator's backlog is unknown here, so this assumes that it is empty.
+  private Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now) {
+    return engine.decide(snapshot, nodeWright, now, new PlanMemory(), Engine.MAX_BACKLOG);
   }
 
   /// Adds what only the operator can know: start times, and requests that the API server rejected.

@@ -26,6 +26,10 @@ public final class ActionRunner {
 
   private static final ActionSequence.Result NOTHING_DONE =
       new ActionSequence.Result.Completed(false);
+
+  /// A broken webhook for some nodes looks like overload, but must not hold back the rest forever.
+  private static final int STUCK_AFTER = 8;
+
   private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
 
   private final Performer performer;
@@ -36,6 +40,7 @@ public final class ActionRunner {
   private final Map<Target, String> running = new HashMap<>();
   private final Map<Target, Integer> failures = new HashMap<>();
   private final Set<Target> awaited = new HashSet<>();
+  private final Set<Target> stuck = new HashSet<>();
   private final Set<Target> reporting = new HashSet<>();
   private long sequences;
   private volatile boolean stopping;
@@ -107,15 +112,14 @@ public final class ActionRunner {
         && !reporting.contains(new Target.OfNodeWright(nodeWright));
   }
 
-  /// The NodeWright's busy nodes, except those whose last sequence failed: they may back off
-  /// indefinitely.
+  /// The NodeWright's busy nodes, except those that keep failing for a reason other than load.
   public synchronized Set<String> writingNodes(String nodeWright) {
     Set<String> nodes = new HashSet<>();
     running.forEach(
         (target, owner) -> {
           if (target instanceof Target.OfNode(String node)
               && owner.equals(nodeWright)
-              && !failures.containsKey(target)) {
+              && !stuck.contains(target)) {
             nodes.add(node);
           }
         });
@@ -192,19 +196,25 @@ public final class ActionRunner {
         log(unusual ? LOG.atWarn() : LOG.atDebug(), target, nodeWright)
             .addKeyValue("error", failure.message())
             .log("{} was {}", action.getClass().getSimpleName(), unusual ? "refused" : "dropped");
-        yield failure.kind() == Failure.Kind.NOT_LEADING ? Duration.ZERO : backOff(target);
+        yield failure.kind() == Failure.Kind.NOT_LEADING
+            ? Duration.ZERO
+            : backOff(target, failure.mayBeOverload());
       }
     };
   }
 
   private synchronized Duration forget(Target target) {
     failures.remove(target);
+    stuck.remove(target);
     return Duration.ZERO;
   }
 
   /// The first retry is immediate, because the object has just been read again.
-  private synchronized Duration backOff(Target target) {
+  private synchronized Duration backOff(Target target, boolean overload) {
     int count = failures.merge(target, 1, Integer::sum);
+    if (!overload || count >= STUCK_AFTER) {
+      stuck.add(target);
+    }
     if (count == 1) {
       return Duration.ZERO;
     }
@@ -214,8 +224,8 @@ public final class ActionRunner {
 
   private void coolDown(Target target) {
     try {
-      backOff(target);
-      scheduler.sleep(backOff(target));
+      backOff(target, false);
+      scheduler.sleep(backOff(target, false));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -45,6 +45,11 @@ public record Failure(Kind kind, String message, Duration retryAfter) {
     return new Failure(kind(e.getCode(), message, status), message, retryAfter(status));
   }
 
+  /// Whether the same request may succeed when the API server has recovered.
+  public boolean mayBeOverload() {
+    return kind == Kind.BUSY || kind == Kind.UNANSWERED;
+  }
+
   private static Kind kind(int code, String message, @Nullable Status status) {
     return switch (code) {
       case 404, 409, 410, 412 -> Kind.PRECONDITION;

@@ -125,8 +125,7 @@ public final class EventWriter {
 
   /// A warning is retried while that may help, and logged otherwise.
   private void failed(Action.Event event, Failure failure) throws InterruptedException {
-    if (event.warning()
-        && (failure.kind() == Failure.Kind.BUSY || failure.kind() == Failure.Kind.UNANSWERED)) {
+    if (event.warning() && failure.mayBeOverload()) {
       queue.add(event);
       scheduler.sleep(scheduler.jitter(RETRY));
       return;

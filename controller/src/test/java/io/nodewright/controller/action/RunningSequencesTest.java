@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a sequence in flight holds back.
@@ -65,18 +65,19 @@ class RunningSequencesTest {
     assertEquals(admits, runner.blocksReconcile("tuning"));
   }
 
-  @Test
-  void aNodeWhoseWritesFailDoesNotHoldBackOthers() {
+  @ParameterizedTest
+  @CsvSource({"403, false", "0, true"})
+  void aFailingNodeHoldsBackOthersOnlyIfLoadMayBeTheCause(int code, boolean counts) {
     cluster.answers(
         "denied",
         () -> {
-          throw new KubernetesClientException("denied", 403, null);
+          throw new KubernetesClientException("denied", code, null);
         });
     runner.startNodes(aDecision(aList("n1", anAction("denied"))));
     tasks.removeFirst().run();
 
     runner.startNodes(aDecision(aList("n1", anAction("denied")), aList("n2", anAction("fine"))));
 
-    assertEquals(Set.of("n2"), runner.writingNodes("tuning"));
+    assertEquals(counts ? Set.of("n1", "n2") : Set.of("n2"), runner.writingNodes("tuning"));
   }
 }

@@ -16,14 +16,12 @@ import java.util.TreeSet;
 /// in scope.
 final class Members {
 
-  /// Members are stored in the status and cannot be omitted, so they must fit in etcd's 1.5 MiB.
-  private static final int MAX_BYTES = 1_250_000;
-
   /// A member's admission time, order number and JSON punctuation.
   private static final int ENTRY_BYTES = 32;
 
   private final ByName<RolloutNode> scope;
   private final Instant now;
+  private final long maxBytes;
   private boolean nearlyFull;
   private final BitSet places;
   private ByName<Instant> pickedAt;
@@ -34,7 +32,8 @@ final class Members {
 
   /// @param stored what earlier passes left
   /// @param scope nodes in scope
-  Members(Membership stored, ByName<RolloutNode> scope, Instant now) {
+  Members(Membership stored, ByName<RolloutNode> scope, long maxBytes, Instant now) {
+    this.maxBytes = maxBytes;
     this.scope = scope;
     this.now = now;
     this.places = new BitSet(scope.size());
@@ -64,7 +63,7 @@ final class Members {
     pickedAt = kept.build();
     order = onlyMembers(order);
     // Refilling a full status one node at a time would take a megabyte write for each.
-    nearlyFull = bytes > MAX_BYTES * 0.9;
+    nearlyFull = bytes > maxBytes * 9 / 10;
   }
 
   private ByName<Integer> onlyMembers(ByName<Integer> numbers) {
@@ -116,7 +115,7 @@ final class Members {
   /// Reserves room in the status for a new member; false if there is none.
   boolean reserve(int node) {
     bytes += memberBytes(scope.name(node)) + batchBytes(scope.name(node));
-    return !nearlyFull && bytes <= MAX_BYTES;
+    return !nearlyFull && bytes <= maxBytes;
   }
 
   private static long memberBytes(String name) {

@@ -34,6 +34,7 @@ public final class Rollout {
       ByName<RolloutNode> scope,
       Selection selection,
       List<String> departed,
+      long maxMemberBytes,
       boolean ignoreStops,
       Instant now) {
     this.departed = departed;
@@ -41,7 +42,7 @@ public final class Rollout {
     this.scope = scope;
     this.selection = selection;
     this.ignoreStops = ignoreStops;
-    this.members = new Members(memory, scope, now);
+    this.members = new Members(memory, scope, maxMemberBytes, now);
   }
 
   /// Runs the engine once.
@@ -78,22 +79,26 @@ public final class Rollout {
       Selection selection,
       boolean ignoreStops,
       Instant now) {
-    return step(memory, compartments, scope, selection, List.of(), ignoreStops, now);
+    return step(
+        memory, compartments, scope, selection, List.of(), Long.MAX_VALUE, ignoreStops, now);
   }
 
   /// The same, with nodes outside the scope that still count against the budget.
   ///
   /// @param departed nodes that left the selector while disrupted. Their labels no longer identify
   ///   their compartment, so they take a slot in each.
+  /// @param maxMemberBytes the room for members in the status
   public static RolloutStep step(
       Membership memory,
       Compartments compartments,
       ByName<RolloutNode> scope,
       Selection selection,
       List<String> departed,
+      long maxMemberBytes,
       boolean ignoreStops,
       Instant now) {
-    return new Rollout(memory, compartments, scope, selection, departed, ignoreStops, now)
+    return new Rollout(
+            memory, compartments, scope, selection, departed, maxMemberBytes, ignoreStops, now)
         .run(memory);
   }
 

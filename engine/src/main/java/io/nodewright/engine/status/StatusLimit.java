@@ -16,6 +16,12 @@ public record StatusLimit(int bytes) {
   /// Leaves room for the spec and the conditions.
   public static final StatusLimit DEFAULT = new StatusLimit(1 << 20);
 
+  /// The most that batch membership may take when all other per-node fields are omitted.
+  public static final int MAX_MEMBER_BYTES = 1_250_000;
+
+  /// Room for some hundreds of members, so that a rollout always advances.
+  private static final int MIN_MEMBER_BYTES = 50_000;
+
   /// The condition that says what is omitted.
   public static final String CONDITION = "StatusTruncated";
 
@@ -59,6 +65,12 @@ public record StatusLimit(int bytes) {
       omitted = "nodeState, nodeStatus and nodeBootIds";
     }
     return new Bounded(status.withNodeDetails(statuses, states, bootIds), omitted);
+  }
+
+  /// The bytes that batch membership can take without displacing these boot IDs.
+  public long roomBeside(SortedMap<String, String> bootIds) {
+    // Nodes that join during a batch need room too.
+    return Math.max(MIN_MEMBER_BYTES, (bytes - size(bootIds, id -> id.length() + 2)) * 3 / 4);
   }
 
   private static <V> ByName<V> incomplete(SortedMap<String, V> nodes, PublishedStatus status) {

@@ -323,9 +323,9 @@ class ChartTest {
   @ParameterizedTest(name = "O34 {0} nodes and {1} packages: {2} {3} {4} {5}")
   @CsvSource({
     "1, 1, 256Mi, 512Mi, 500m, 1000m",
-    "500, 4, 256Mi, 640Mi, 640m, 1280m",
-    "1000, 2, 450Mi, 800Mi, 800m, 1600m",
-    "1000, 10, 450Mi, 3200Mi, 3200m, 6400m"
+    "500, 4, 256Mi, 512Mi, 525m, 1050m",
+    "1000, 10, 467Mi, 934Mi, 550m, 1100m",
+    "10000, 1, 692Mi, 1384Mi, 1000m, 2000m"
   })
   void sizes(
       int nodes, int packages, String request, String limit, String cpuRequest, String cpuLimit)

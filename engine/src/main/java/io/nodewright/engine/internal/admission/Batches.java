@@ -19,6 +19,7 @@ import io.nodewright.engine.rollout.Strategy;
 import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.StatusLimit;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,6 +67,7 @@ public final class Batches {
                 nodes,
                 scope.selection(),
                 departed,
+                roomForMembers(scope),
                 context.view().deleting(),
                 context.now());
     this.picked = nodes.placesOf(step.membership().pickedAt());
@@ -107,6 +109,16 @@ public final class Batches {
         .filter(i -> MaintenanceCheck.wantsSlot(scope.nodes().value(i), checked.get(i)))
         .mapToObj(scope.nodes()::name)
         .toList();
+  }
+
+  /// Members cannot be omitted from the status, and must not displace boot IDs that are needed.
+  private static long roomForMembers(Scope scope) {
+    if (!scope.context().settings().reapplyOnReboot()) {
+      return StatusLimit.MAX_MEMBER_BYTES;
+    }
+    ByName.Builder<String> bootIds = new ByName.Builder<>(scope.nodes());
+    scope.nodes().forEach((name, node) -> bootIds.add(name, node.node().bootId()));
+    return StatusLimit.DEFAULT.roomBeside(bootIds.build());
   }
 
   private void holdIfStopped(String compartment, BatchState batch) {

@@ -23,7 +23,7 @@ final class Truncation {
         context.settings().reapplyOnReboot() && bounded.status().nodeBootIds().isEmpty();
     if (missesReboots) {
       message +=
-          " Packages are not reapplied after a reboot; lower the interruption budget or select fewer nodes.";
+          " Packages are not reapplied after a reboot; split the nodes between several NodeWrights.";
     }
     Conditions added =
         new Conditions(
