@@ -48,7 +48,7 @@ public final class PlanText {
                   count(sum.serviceRestarts(), "service restart"),
                   count(sum.evictions(), "eviction"),
                   sum.maxNodesDown() == 0
-                      ? "no node is cordoned"
+                      ? "no new cordons"
                       : "at most " + count(sum.maxNodesDown(), "node") + " down at once"));
     } else if (sum.changes()) {
       lines.add("Plan: no stage runs on any node.");
