@@ -63,13 +63,14 @@ train() {
     fi
     sleep 0.2
   done
+  echo '{apiVersion: nodewright.nvidia.com/v1alpha1, kind: NodeWright, metadata: {name: tune}}' >"$folder/tune.yaml"
   KUBECONFIG=$folder/kubeconfig "$home/runtime/bin/java" -Xlog:disable -Xlog:all=off \
     -XX:AOTCacheOutput="$home/lib/kubectl-nodewright.aot" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms96m -Xmn64m -Xmx192m \
     -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
     -XX:-UsePerfData --enable-native-access=ALL-UNNAMED -cp "$jar" io.nodewright.cli.StartTraining \
     version --client-only ';' --help ';' node status ';' node list --nodewright tune -o json ';' \
     package status grub --nodewright tune -o yaml ';' version -n nodewright ';' explain tune ';' __complete node st ';' \
-    __complete explain t ';' reset tune --dry-run ';' pause tune --dry-run ||
+    __complete explain t ';' reset tune --dry-run ';' pause tune --dry-run ';' plan -f "$folder/tune.yaml" ||
     echo 'dist: no start cache; starts take longer' >&2
   exec 9>&-
   kill "$server" 2>/dev/null || true
