@@ -25,10 +25,8 @@ public final class NodeExpressions {
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(DeserializationFeature.USE_LONG_FOR_INTS).build();
 
-  /// The newer planner runtime fails on `int(x)` when `x` is a dynamically typed string.
-  @SuppressWarnings("deprecation")
   private static final Cel CEL =
-      CelFactory.legacyCelBuilder()
+      CelFactory.plannerCelBuilder()
           .setOptions(
               CelOptions.current()
                   .comprehensionMaxIterations(10_000)
@@ -75,7 +73,10 @@ public final class NodeExpressions {
   private static CelRuntime.Program compile(String expression) throws CelException {
     CelRuntime.Program program = PROGRAMS.get(expression);
     if (program == null) {
-      program = CEL.createProgram(CEL.compile(expression).getAst());
+      var parsed = CEL.parse(expression).getAst();
+      // The checked tree is not run: it binds int(dynamicMap['key']) to the wrong overload.
+      var _ = CEL.check(parsed).getAst();
+      program = CEL.createProgram(parsed);
       if (PROGRAMS.size() >= MAX_CACHED) {
         PROGRAMS.clear();
       }

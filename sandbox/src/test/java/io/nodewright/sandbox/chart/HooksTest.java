@@ -228,6 +228,8 @@ class HooksTest {
     int nodeWrights = said.indexOf("nodewrights.nodewright.nvidia.com: all gone");
     int policies = said.indexOf("deploymentpolicies.nodewright.nvidia.com: all gone");
     assertTrue(nodeWrights >= 0 && policies > nodeWrights, said);
+    assertTrue(
+        said.indexOf("maintenancepolicies.nodewright.nvidia.com: all gone") > nodeWrights, said);
     for (String account : List.of("skyhook-cleanup", "webhook-cleanup", "selector-migration")) {
       AuditLog audit =
           AuditLog.of(sandbox, AccountKubeconfig.user(NAMESPACE, "nodewright-" + account));
