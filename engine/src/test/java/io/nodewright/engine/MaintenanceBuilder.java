@@ -10,12 +10,14 @@ import io.nodewright.engine.rollout.LabelSelector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Builds a MaintenancePolicy that allows one unavailable node.
 final class MaintenanceBuilder {
   private final String name;
+  private LabelSelector selector = LabelSelector.EVERYTHING;
   private int maxUnavailable = 1;
   private String topologyKey = "";
   private List<Window> windows = List.of();
@@ -33,6 +35,11 @@ final class MaintenanceBuilder {
 
   MaintenanceBuilder maxUnavailable(int nodes) {
     maxUnavailable = nodes;
+    return this;
+  }
+
+  MaintenanceBuilder selecting(String key, String value) {
+    selector = new LabelSelector(new TreeMap<>(Map.of(key, value)), List.of());
     return this;
   }
 
@@ -77,7 +84,7 @@ final class MaintenanceBuilder {
         "1",
         1,
         new Guardrails(
-            LabelSelector.EVERYTHING,
+            selector,
             new Budget.Count(maxUnavailable),
             topologyKey,
             1,

@@ -7,6 +7,7 @@ import static io.nodewright.engine.Fixtures.aPackage;
 import static io.nodewright.engine.MaintenanceBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -260,5 +261,25 @@ class MaintenanceRulesTest {
     assertEquals(Set.of("n1", "n2"), fleet.slots("p").keySet());
     fleet.runToTheEndOf("n1").runToTheEndOf("n2");
     assertCordoned("n3");
+  }
+
+  @Test
+  void aLeftoverCordonAnnotationIsNoSlot() {
+    start(aPolicy("p"))
+        .ignore("n1", true)
+        .cordon("n1", false)
+        .settle()
+        .ignore("n1", false)
+        .settle();
+    assertFalse(fleet.view("n1").unschedulable());
+    fleet.runToTheEndOf("n2");
+    assertTrue(fleet.view("n1").unschedulable());
+  }
+
+  @Test
+  void aDeselectedNodeKeepsItsSlotUntilItHasSoaked() {
+    start(aPolicy("p").selecting("zone", "a").soak(HOUR)).relabel("n1", "zone", "c").runToTheEnd();
+    assertEquals(Set.of("n1"), fleet.slots("p").keySet());
+    assertEquals(Set.of("n3"), fleet.wait(HOUR).settle().slots("p").keySet());
   }
 }

@@ -100,8 +100,12 @@ public final class MaintenanceLoop {
     try {
       wakeAfter(allocate());
       return PACE;
-    } catch (FenceClosed | KubernetesClientException e) {
-      LOG.atDebug().addKeyValue("error", e.getMessage()).log("slot allocation was interrupted");
+    } catch (FenceClosed e) {
+      LOG.debug("slot allocation stopped: not the leader");
+    } catch (KubernetesClientException e) {
+      LOG.atWarn()
+          .addKeyValue("error", e.getMessage())
+          .log("failed to read a node for slot allocation; retrying");
     } catch (RuntimeException e) {
       LOG.atError().setCause(e).log("slot allocation failed with an internal error; retrying");
       internalErrors.accept(e);

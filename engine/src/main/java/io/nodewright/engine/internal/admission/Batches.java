@@ -150,7 +150,9 @@ public final class Batches {
   public Slot slot(int position, NodeContext node) {
     Holds holds = checked.get(position);
     if (picked.get(position) && node.member() && step.running().contains(node.name())) {
-      return new Slot(true, false, step.membership().orderOf(node.name()), holds);
+      // Without a node order, members that wait for a MaintenancePolicy can share one plan.
+      boolean queued = !holds.open() && MaintenanceCheck.among(holds) && !node.unfinishedJob();
+      return new Slot(!queued, false, queued ? 0 : step.membership().orderOf(node.name()), holds);
     }
     if (picked.get(position) && step.admitted().contains(node.name())) {
       return new Slot(false, true, 0, holds.and(ADMITTED));

@@ -92,7 +92,13 @@ public final class MaintenanceCheck implements AdmissionCheck {
 
   private Admission evaluate(NodeContext node) {
     NodeView view = node.node();
-    if ((node.record().cordons() || view.unschedulable()) && begun(node)) {
+    // A cordon annotation can outlive both the cordon and the slot, as on a node that was ignored.
+    boolean cordoned =
+        node.record().cordons()
+            && (view.unschedulable()
+                || ledgers.stream()
+                    .allMatch(each -> !each.selects(view) || each.slot(view.name()).isPresent()));
+    if ((cordoned || view.unschedulable()) && begun(node)) {
       return Admission.OPEN;
     }
     Admission result = open;
@@ -100,7 +106,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
       if (!ledger.selects(view)) {
         continue;
       }
-      if (node.record().cordons()) {
+      if (cordoned) {
         // Only a closing window stops a drain.
         if (ledger.windowClosed()) {
           return ledger.hold(Reason.MAINTENANCE_WINDOW);
@@ -160,7 +166,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
 
   /// Whether a running batch member needs nothing but its slots to be cordoned.
   static boolean wantsSlot(NodeContext node, Holds holds) {
-    return !node.record().cordons()
+    return (!node.record().cordons() || among(holds))
         && governed(node, node)
         && holds.all().stream().allMatch(MaintenanceCheck::fromPolicy);
   }

@@ -59,9 +59,9 @@ final class PolicyLedger {
         if (outOfService(node)) {
           unavailable.add(node.name());
         }
-        if (slots.containsKey(node.name())) {
-          domains.add(domain(node));
-        }
+      }
+      if (slots.containsKey(node.name())) {
+        domains.add(domain(node));
       }
     }
   }

@@ -50,7 +50,9 @@ final class SlotLifecycle {
         .forEach(
             (name, slot) ->
                 Optional.ofNullable(seen.nodes().get(name))
-                    .filter(this::governs)
+
+                    // A discovered label can vanish during a reboot, so deselection frees no slot.
+                    .filter(node -> !node.ignored())
                     .flatMap(node -> advance(node, slot))
                     .ifPresent(next -> slots.put(name, next)));
     for (NodeView node : seen.nodes().values()) {
