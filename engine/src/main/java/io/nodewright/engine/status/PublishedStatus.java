@@ -129,9 +129,17 @@ public record PublishedStatus(
   public boolean changesScheduling(PublishedStatus before) {
     return gained(before.nodePriority, nodePriority)
         || gained(before.nodeOrder, nodeOrder)
+        || droppedWaitingMember(before)
         || !before.configUpdates.equals(configUpdates)
         || !before.packageList.equals(packageList)
         || !before.batches().equals(batches());
+  }
+
+  /// A member that a batch skipped is dropped only while a MaintenancePolicy holds it.
+  private boolean droppedWaitingMember(PublishedStatus before) {
+    return before.nodePriority.keySet().stream()
+        .anyMatch(
+            node -> !nodePriority.containsKey(node) && nodeStatus.get(node) == Status.WAITING);
   }
 
   private static <V> boolean gained(SortedMap<String, V> before, SortedMap<String, V> after) {
