@@ -42,7 +42,7 @@ public record SandboxOptions(
   private static final int MANY_NODES = 200;
 
   /// Keeps the leases of thousands of nodes from saturating a small control plane.
-  private static final int MAX_HEARTBEATS_PER_SECOND = 50;
+  private static final int MAX_HEARTBEATS_PER_SECOND = 10;
 
   public SandboxOptions {
     if (nodes < 0 || hollowNodes < 0) {

@@ -22,7 +22,7 @@ final class BenchCluster implements AutoCloseable {
 
   BenchCluster(Scenario scenario, Build build) throws IOException {
     System.err.printf("starting a cluster with %d nodes%n", scenario.nodes);
-    stages = new StageTimes(scenario.stagesPerNode());
+    stages = new StageTimes();
     SandboxOptions options =
         SandboxOptions.in(Files.createTempDirectory("nodewright-bench"))
             .withHollowNodes(scenario.nodes)
@@ -49,10 +49,6 @@ final class BenchCluster implements AutoCloseable {
 
   ChartRelease release() {
     return release;
-  }
-
-  StageTimes stages() {
-    return stages;
   }
 
   /// Starts measuring, and returns the task that records the time and CPU used since.

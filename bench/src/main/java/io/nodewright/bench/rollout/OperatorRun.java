@@ -53,11 +53,14 @@ final class OperatorRun {
       for (int number = 1; number <= scenario.nodeWrights; number++) {
         sandbox.apply(scenario.nodeWright(number));
       }
-      double staleness = awaitCompletion(build, operator, token);
+      Staleness staleness = awaitCompletion(build, operator, token);
       record.run();
-      results.put("completeNodes stale by at most (s)", staleness);
+
       results.put("peak resident memory (MiB)", (double) peakMemory(operator));
       results.put("memory limit (MiB)", memoryLimit);
+      results.put(
+          "completeNodes stale by at most (s)",
+          staleness.worst(Staleness.completions(cluster.client(), scenario.lastNodeWright())));
       try (Stream<String> log = Files.lines(operator.log())) {
         log.filter(line -> !line.contains("\"level\":\"info\""))
             .limit(10)
@@ -80,22 +83,19 @@ final class OperatorRun {
     return options;
   }
 
-  /// Returns the greatest staleness of `completeNodes`, in seconds.
-  private double awaitCompletion(Build build, OperatorProcess operator, String token)
+  private Staleness awaitCompletion(Build build, OperatorProcess operator, String token)
       throws IOException, InterruptedException {
     Progress progress = Progress.NONE;
     Instant advanced = Instant.now();
     Instant nextScrape = advanced.plus(SCRAPE_INTERVAL);
-    double staleness = 0;
+    Staleness staleness = new Staleness();
     while (!progress.complete()) {
       Thread.sleep(POLL);
       long memory = peakMemory(operator);
       Instant now = Instant.now();
       Progress before = progress;
-      progress = Progress.read(cluster.client(), "bench-" + scenario.nodeWrights).orElse(before);
-      staleness =
-          Math.max(
-              staleness, cluster.stages().staleness(before.completeNodes(), System.nanoTime()));
+      progress = Progress.read(cluster.client(), scenario.lastNodeWright()).orElse(before);
+      staleness.shown(before.completeNodes(), Instant.now());
       advanced = progress.equals(before) ? advanced : now;
       if (now.isAfter(advanced.plus(STALL_TIMEOUT))) {
         throw failure(
@@ -105,8 +105,8 @@ final class OperatorRun {
         nextScrape = now.plus(SCRAPE_INTERVAL);
         Thread.startVirtualThread(() -> scrape(operator, token));
         System.err.printf(
-            "%s: %d/%d nodes complete; so far at most %d MiB and %.0f s stale%n",
-            build.name(), progress.completeNodes(), scenario.nodes, memory, staleness);
+            "%s: %d/%d nodes complete, peak %d MiB%n",
+            build.name(), progress.completeNodes(), scenario.nodes, memory);
       }
     }
     return staleness;

@@ -60,6 +60,10 @@ final class Scenario {
     return nodeWrights * (drain ? 4 : 2);
   }
 
+  String lastNodeWright() {
+    return "bench-" + nodeWrights;
+  }
+
   int batchSize() {
     return Math.max(1, nodes * budget / 100);
   }

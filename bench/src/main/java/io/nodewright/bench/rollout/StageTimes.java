@@ -14,16 +14,10 @@ final class StageTimes implements HollowStep.Rule {
 
   private static final HollowStep.Rule STEPS = HollowStep.succeedAfter(Duration.ofMillis(100));
 
-  private final int stagesPerNode;
   private final Map<String, Latest> latest = new HashMap<>();
   private final List<Long> gaps = new ArrayList<>();
-  private final List<Long> finishedAt = new ArrayList<>();
 
-  private record Latest(String pod, int stage, long endsAt) {}
-
-  StageTimes(int stagesPerNode) {
-    this.stagesPerNode = stagesPerNode;
-  }
+  private record Latest(String pod, long endsAt) {}
 
   @Override
   public HollowStep of(Pod pod, Container container, int attempt) {
@@ -34,29 +28,15 @@ final class StageTimes implements HollowStep.Rule {
   }
 
   synchronized void started(String node, String pod, long now, Duration takes) {
-    Latest before = latest.getOrDefault(node, new Latest("", 0, now));
-    int stage = before.stage();
-    if (!before.pod().equals(pod)) {
-      stage++;
-      if (stage > 1) {
-        gaps.add(now - before.endsAt());
-      }
-      if (stage == stagesPerNode) {
-        finishedAt.add(now);
-      }
+    Latest before = latest.put(node, new Latest(pod, now + takes.toNanos()));
+    if (before != null && !before.pod().equals(pod)) {
+      gaps.add(now - before.endsAt());
     }
-    latest.put(node, new Latest(pod, stage, now + takes.toNanos()));
   }
 
   /// A percentile of the seconds from the end of one stage's pod to the start of the next.
   synchronized double gap(int percent) {
     return gaps.stream().sorted().skip(gaps.size() * (long) percent / 100).findFirst().orElse(0L)
         / 1e9;
-  }
-
-  /// An upper bound, in seconds, of how stale a count of complete nodes is: the time since one more
-  /// node started its last pod.
-  synchronized double staleness(int published, long now) {
-    return published < finishedAt.size() ? (now - finishedAt.get(published)) / 1e9 : 0;
   }
 }

@@ -31,8 +31,8 @@ public final class StatusWriter {
   /// The pause after a write, as a multiple of its duration.
   private static final int REST = 9;
 
-  /// Bounds how stale the status gets.
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(12);
+  /// The age that a stored status should not exceed: its own write, the pause and the next write.
+  private static final Duration TARGET_AGE = Duration.ofSeconds(18);
 
   /// A rejected write will not succeed until someone changes a policy or the CRD.
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(30);
@@ -106,7 +106,8 @@ public final class StatusWriter {
     Held latest;
     synchronized (this) {
       latest = held.remove(nodeWright);
-      if (latest == null) {
+      // A status that was decided during a write would conflict with it.
+      if (latest == null || writing(nodeWright)) {
         return;
       }
       inFlight.add(nodeWright);
@@ -196,7 +197,9 @@ public final class StatusWriter {
     boolean wasLate;
     synchronized (this) {
       long now = scheduler.nanoTime();
-      long pause = Math.clamp(REST * (now - before), PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
+      long took = now - before;
+      long pause =
+          Math.max(PAUSE.toNanos(), Math.min(REST * took, TARGET_AGE.toNanos() - 2 * took));
       nextAt.put(seen.name(), now + pause);
       refused.remove(seen.name());
       wasLate = late.remove(seen.name());

@@ -82,9 +82,9 @@ class StatusWriterTest {
     assertEquals(List.of(Duration.ZERO, Duration.ofMillis(700)), delays);
   }
 
-  /// No write takes more than a tenth of the time, and none waits longer than people do.
+  /// Writes take a tenth of the time, unless the status would get too stale.
   @ParameterizedTest
-  @CsvSource({"1, 9", "25, 12"})
+  @CsvSource({"1, 9", "5, 8", "25, 1"})
   void whereAWriteTakesLongTheNextOneWaitsLonger(int seconds, int pause) {
     NodeWrightView seen = anObject(PublishedStatus.NONE);
     takes = Duration.ofSeconds(seconds);

@@ -6,10 +6,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// The members of a rollout while a pass changes them: since when each is one, and under which
 /// order number. What stays of it is a [Membership]. A node is known by its place among the names
@@ -24,6 +26,7 @@ final class Members {
   private final long maxBytes;
   private boolean nearlyFull;
   private final BitSet places;
+  private final @Nullable Instant[] pickedByNode;
   private ByName<Instant> pickedAt;
   private ByName<Integer> order;
   private int offset;
@@ -36,6 +39,7 @@ final class Members {
     this.maxBytes = maxBytes;
     this.scope = scope;
     this.now = now;
+    this.pickedByNode = new Instant[scope.size()];
     this.places = new BitSet(scope.size());
     this.pickedAt = ByName.copyOf(stored.pickedAt());
     this.order = ByName.copyOf(stored.order());
@@ -55,6 +59,7 @@ final class Members {
       if (found[i] >= 0 && scope.value(found[i]).outcome() != Outcome.COMPLETE) {
         kept.add(scope.name(found[i]), pickedAt.value(i)); // equal names in one object: see ByName
         places.set(found[i]);
+        pickedByNode[found[i]] = pickedAt.value(i);
         bytes += memberBytes(pickedAt.name(i));
       } else {
         offset++;
@@ -107,6 +112,7 @@ final class Members {
       numbers.put(node, next++);
       picked.put(node, time);
       places.set(scope.place(node));
+      pickedByNode[scope.place(node)] = time;
     }
     order = ByName.copyOf(numbers);
     pickedAt = ByName.copyOf(picked);
@@ -144,7 +150,7 @@ final class Members {
 
   /// When a member was picked.
   Instant pickedAt(int node) {
-    return pickedAt.getOrDefault(scope.name(node), Instant.MAX);
+    return Objects.requireNonNullElse(pickedByNode[node], Instant.MAX);
   }
 
   /// What is remembered of them.

@@ -145,6 +145,9 @@ public final class Rollout {
   /// members elsewhere, beside those that were picked there meanwhile.
   private SortedMap<String, String> currentHomes(Membership memory) {
     SortedMap<String, String> homes = new TreeMap<>();
+    if (compartments.byName().size() == 1) {
+      return homes;
+    }
     memory
         .batches()
         .forEach(
