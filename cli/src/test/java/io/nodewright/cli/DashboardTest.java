@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.net.Socket;
@@ -13,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -201,7 +202,8 @@ class DashboardTest {
       apply("viewer.yaml");
       browser.awaitText(KERNEL_TUNE, "3 of 5 complete");
       browser.awaitText("#attention", "DrainBlocked");
-      browser.click(".tiles [href$=node-0]");
+      // A click could miss, because the banner shrinks as each watch reconnects.
+      browser.open(restricted.url() + "?node=node-0");
       browser.awaitText("#activity", "Cannot read the log");
       browser.awaitText("#events", "forbidden");
       browser.awaitText("#connection", "Limited access");
@@ -240,13 +242,12 @@ class DashboardTest {
     cluster.apply(Files.readString(FIXTURES.resolve(fixture)));
   }
 
+  /// A merge patch cannot conflict with the controllers that are still updating a new node.
   private void label(String name, String pool, String zone) {
-    cluster.node(
-        name,
-        node ->
-            node.editMetadata()
-                .addToLabels(Map.of("pool", pool, "topology.kubernetes.io/zone", zone))
-                .endMetadata());
+    String patch =
+        "{\"metadata\":{\"labels\":{\"pool\":\"%s\",\"topology.kubernetes.io/zone\":\"%s\"}}}"
+            .formatted(pool, zone);
+    cluster.client().nodes().withName(name).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
   }
 
   /// The response from its status code on. HTTP clients do not let callers set `Host`.
