@@ -20,13 +20,16 @@ record Cause(
     String command) {
 
   static Cause of(Rollout rollout, Verdict verdict, Instant now) {
-    boolean quotesStep =
-        verdict.reason() == Verdict.Reason.RETRYING || verdict.reason() == Verdict.Reason.TIMED_OUT;
+    boolean quotesError =
+        switch (verdict.reason()) {
+          case RETRYING, TIMED_OUT, WAITS_FOR_INTERRUPT, REFUSED, POD_REJECTED -> true;
+          default -> false;
+        };
     return new Cause(
         verdict.reason().word(),
         verdict.reason().severity().name().toLowerCase(Locale.ROOT),
         verdict.packageName(),
-        quotesStep ? rollout.redaction().apply(verdict.message()) : verdict.message(),
+        quotesError ? rollout.redaction().apply(verdict.message()) : verdict.message(),
         verdict.since() instanceof Since.At(var time)
             ? Story.shown(Duration.between(time, now))
             : "",

@@ -34,12 +34,18 @@ record DryRun(ApiServer api, Notices notices) {
             "the cluster has no %s CRD; upgrade the operator's chart".formatted(kind.kind()));
       }
       if (!e.forbidden() || !UNAUTHORIZED.matcher(e.line()).find()) {
-        // For a patch, this error quotes the whole object, including its status and env values.
-        throw new Failure(e.line().replaceFirst("^.*(?=strict decoding error: )", ""));
+        throw new Failure(withoutObject(e.line()));
       }
       notices.skip("CRD schema and the cluster's admission policies", e.line());
       StrictJson.check(ApplyPatch.merge(Documents.object(), patch), type);
       return merged;
     }
+  }
+
+  /// The error for a patch that cannot be decoded quotes the whole object, with its env values.
+  static String withoutObject(String error) {
+    return error
+        .replaceFirst("^.*(?=strict decoding error: )", "")
+        .replaceFirst("^.*?patch: Invalid value: \".*?[^\\\\]\": ", "");
   }
 }
