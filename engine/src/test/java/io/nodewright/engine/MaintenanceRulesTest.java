@@ -78,6 +78,32 @@ class MaintenanceRulesTest {
   }
 
   @Test
+  void aFrozenCompartmentDoesNotCostANodeWrightItsTurn() {
+    var single = new Strategy.Fixed(1, Strategy.Thresholds.DEFAULTS);
+    var rest =
+        new CompartmentSpec(
+            CompartmentSpec.DEFAULT, LabelSelector.EVERYTHING, new Budget.Count(1), single);
+    var frozen =
+        new CompartmentSpec(
+            "frozen",
+            new LabelSelector(new TreeMap<>(Map.of("pool", "cpu")), List.of()),
+            new Budget.Count(0),
+            single);
+    List.of("n1", "n2", "n3").forEach(node -> fleet.relabel(node, "pool", "gpu"));
+    fleet
+        .relabel("n4", "pool", "cpu")
+        .policy(new PolicyView("split", rest, List.of(frozen), false))
+        .maintenance(aPolicy("p").selecting("pool", "gpu").build())
+        .nodeWright(rebooting("a").selecting("zone", "a"))
+        .nodeWright(rebooting("b").selecting("zone", "b").policy("split"));
+    assertCordoned("n1");
+
+    fleet.runToTheEndOf("n1");
+
+    assertCordoned("n2");
+  }
+
+  @Test
   void aForeignCordonCountsButItsNodeNeedsNoFurtherSlot() {
     fleet
         .cordon("n4", true)

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "dashboard",
     description = {
-      "Serve a live, read-only dashboard on this computer.",
+      "Serve a live, read-only dashboard on localhost.",
       "Prints its address and runs until Ctrl-C. It uses your credentials, listens",
       "on 127.0.0.1 only, and installs nothing in the cluster."
     },

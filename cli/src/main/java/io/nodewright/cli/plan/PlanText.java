@@ -35,7 +35,8 @@ public final class PlanText {
   private void summary(Plan plan) {
     Plan.Summary sum = plan.summary();
     if (!sum.changes()) {
-      lines.add("No changes.");
+      lines.add(
+          plan.blockers().isEmpty() ? "No changes." : "No changes, but existing work is blocked.");
     }
     if (sum.nodes() > 0) {
       lines.add(

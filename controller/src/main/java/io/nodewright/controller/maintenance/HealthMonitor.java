@@ -57,9 +57,8 @@ public final class HealthMonitor {
     return INTERVAL.minusNanos(scheduler.nanoTime() - lastPoll);
   }
 
-  /// The facts by policy name, after repeating the checks that are due.
-  Map<String, HealthFacts> poll(Collection<MaintenancePolicyView> policies)
-      throws InterruptedException {
+  /// Repeats the checks that are due.
+  void poll(Collection<MaintenancePolicyView> policies) throws InterruptedException {
     boolean due = !untilDue().isPositive();
     if (due) {
       queryFailures.clear();
@@ -78,20 +77,23 @@ public final class HealthMonitor {
     if (due) {
       lastPoll = scheduler.nanoTime();
     }
+  }
+
+  /// The latest results, by policy name.
+  Map<String, HealthFacts> results(Collection<MaintenancePolicyView> policies) {
     return policies.stream().collect(Collectors.toMap(MaintenancePolicyView::name, this::facts));
   }
 
-  /// Reads nodes live, and returns whether their availability and health are as the engine assumed.
+  /// Reads and checks nodes live, and returns whether their availability is as in the snapshot.
   boolean confirm(List<String> nodes, FleetSnapshot seen) throws InterruptedException {
-    var assumed = new TreeMap<>(nodeFailures);
+
     Parallel.forEach(scheduler, nodes, node -> read(node, seen.maintenancePolicies().values()));
-    return assumed.equals(nodeFailures)
-        && nodes.stream()
-            .allMatch(
-                node ->
-                    Optional.ofNullable(seen.nodes().get(node))
-                        .map(Availability::of)
-                        .equals(caches.nodes().view(node).map(Availability::of)));
+    return nodes.stream()
+        .allMatch(
+            node ->
+                Optional.ofNullable(seen.nodes().get(node))
+                    .map(Availability::of)
+                    .equals(caches.nodes().view(node).map(Availability::of)));
   }
 
   private record Availability(String uid, boolean ready, CordonFacts cordon) {

@@ -17,10 +17,12 @@ import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.status.Condition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -122,7 +124,7 @@ public final class MaintenanceLoop {
       return BACK_OFF;
     }
     SortedMap<String, MaintenancePolicyView> checked = before.get().maintenancePolicies();
-    Map<String, HealthFacts> facts = health.poll(checked.values());
+    health.poll(checked.values());
     // Requests first: if one has ended with a cordon, the snapshot then shows that cordon.
     Map<String, List<String>> requested = new TreeMap<>(wanted);
     FleetSnapshot seen = snapshots.get().orElse(null);
@@ -132,8 +134,8 @@ public final class MaintenanceLoop {
     requested.keySet().stream()
         .filter(name -> !seen.nodeWrights().containsKey(name))
         .forEach(wanted::remove);
-    Allocation allocation = Engine.allocate(seen, requested, facts, scheduler.instant());
-    if (!health.confirm(allocation.confirm(), seen)) {
+    Allocation allocation = confirmed(seen, requested).orElse(null);
+    if (allocation == null) {
       return Duration.ZERO;
     }
     for (MaintenancePolicyView update : allocation.updates()) {
@@ -143,6 +145,24 @@ public final class MaintenanceLoop {
     return allocation.requeueAt().isBefore(now.plus(health.untilDue()))
         ? Duration.between(now, allocation.requeueAt())
         : health.untilDue();
+  }
+
+  /// An allocation that agrees with live reads; empty if the snapshot is outdated. Returning nodes
+  /// often fail a check at first, so a new result reallocates without reading any node twice.
+  private Optional<Allocation> confirmed(FleetSnapshot seen, Map<String, List<String>> requested)
+      throws InterruptedException {
+    var all = seen.maintenancePolicies().values();
+    Set<String> read = new HashSet<>();
+    while (true) {
+      Map<String, HealthFacts> facts = health.results(all);
+      Allocation allocation = Engine.allocate(seen, requested, facts, scheduler.instant());
+      if (!health.confirm(allocation.confirm().stream().filter(read::add).toList(), seen)) {
+        return Optional.empty();
+      }
+      if (facts.equals(health.results(all))) {
+        return Optional.of(allocation);
+      }
+    }
   }
 
   /// One policy's failure must not stop the others.

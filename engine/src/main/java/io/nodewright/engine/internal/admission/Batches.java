@@ -174,6 +174,23 @@ public final class Batches {
     return step;
   }
 
+  /// By position in the scope. A member of a batch stays in that batch's compartment.
+  static ByName<String> compartmentOfEachNode(Scope scope) {
+    Compartments all = compartments(scope.context(), scope.nodes().size());
+    SortedMap<String, String> inBatches = new TreeMap<>();
+    if (all.byName().size() > 1) {
+      scope
+          .context()
+          .view()
+          .status()
+          .compartments()
+          .forEach(
+              (name, stored) ->
+                  stored.batch().currentBatchNodes().forEach(node -> inBatches.put(node, name)));
+    }
+    return all.assign(scope.nodes(), scope.selection(), inBatches);
+  }
+
   private static Compartments compartments(ReconcileContext context, int population) {
     if (context.view().spec().deploymentPolicy().isEmpty()) {
       return Compartments.flat(context.view().spec().budget(), population);

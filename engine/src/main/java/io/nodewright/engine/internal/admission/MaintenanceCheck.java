@@ -7,6 +7,7 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
+import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
@@ -19,12 +20,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Holds a disruption until every MaintenancePolicy that selects the node has stored a slot for it.
 ///
 /// Only running batch members request slots, so held nodes normally join a batch and queue there.
-/// While the NodeWright has a node that could proceed, batches skip the held ones instead.
+/// While a compartment has a node that could proceed, its batches skip the held ones instead.
 public final class MaintenanceCheck implements AdmissionCheck {
   private static final Set<Reason> OBSTACLES =
       EnumSet.of(
@@ -38,11 +41,13 @@ public final class MaintenanceCheck implements AdmissionCheck {
   private final List<PolicyLedger> ledgers;
   private final Admission open;
   private final List<Admission> results = new ArrayList<>();
-  private boolean othersCanProceed;
+  private final ByName<String> compartmentOf;
+  private final SortedSet<String> canProceed = new TreeSet<>();
 
   /// @param earlier the checks that take precedence
   MaintenanceCheck(Scope scope, List<AdmissionCheck> earlier) {
     this.scope = scope;
+    compartmentOf = Batches.compartmentOfEachNode(scope);
     FleetSnapshot seen = scope.context().seen();
     ledgers =
         seen.maintenancePolicies().values().stream()
@@ -66,7 +71,11 @@ public final class MaintenanceCheck implements AdmissionCheck {
       Admission result =
           governed(node, scope.representatives().value(i)) ? evaluate(node) : Admission.OPEN;
       results.add(result);
-      othersCanProceed = othersCanProceed || (!obstructs(result) && readyToStart(node, earlier));
+      if (!obstructs(result)
+          && !canProceed.contains(compartmentOf.value(i))
+          && readyToStart(node, earlier)) {
+        canProceed.add(compartmentOf.value(i));
+      }
     }
   }
 
@@ -76,10 +85,12 @@ public final class MaintenanceCheck implements AdmissionCheck {
 
   @Override
   public Admission check(NodeContext node) {
-    Admission result = results.get(scope.nodes().place(node.name()));
+    int position = scope.nodes().place(node.name());
+    Admission result = results.get(position);
     if (!(result instanceof Held held)) {
       return result;
     }
+    boolean othersCanProceed = canProceed.contains(compartmentOf.value(position));
     Effect effect = othersCanProceed && obstructs(held) ? Effect.SKIP : Effect.DELAY;
     return new Held(effect, held.reason(), held.cause(), held.remedy(), held.since(), open.until());
   }
