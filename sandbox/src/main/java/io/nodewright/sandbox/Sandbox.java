@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
-import io.nodewright.operator.connection.Connection;
 import io.nodewright.sandbox.controlplane.ControlPlane;
 import io.nodewright.sandbox.controlplane.ControlPlaneSettings;
 import io.nodewright.sandbox.controlplane.Reach;
@@ -37,12 +36,10 @@ import java.util.stream.IntStream;
 /// A running sandbox. Closing it ends all that it started.
 public final class Sandbox implements AutoCloseable {
   private static final Duration ACCOUNT_WITHIN = Duration.ofMinutes(2);
-  private static final Duration WATCH_IDLE_TIMEOUT = Duration.ofMinutes(5);
 
   private final SandboxOptions options;
   private final ControlPlane plane;
   private final KubernetesClient client;
-  private final KubernetesClient kubeletClient;
   private final Kubelet kubelet;
   private final ContainerLogServer logs;
   private final Heartbeats heartbeats;
@@ -58,9 +55,7 @@ public final class Sandbox implements AutoCloseable {
             .withHttpClientFactory(new JdkHttpClientFactory())
             .withConfig(configOf(plane))
             .build();
-    // The operator's client skips managedFields, which are half of each pod.
-    this.kubeletClient = Connection.builder(configOf(plane), WATCH_IDLE_TIMEOUT).build();
-    this.kubelet = new Kubelet(kubeletClient, options.backOff());
+    this.kubelet = new Kubelet(client, options.backOff());
     this.logs = new ContainerLogServer(client, folder().resolve("pods"), plane.serverTls());
     KubeletInfo info = new KubeletInfo(client.getKubernetesVersion().getGitVersion(), logs.port());
     this.heartbeats = new Heartbeats(client, info, options.heartbeat());
@@ -182,7 +177,6 @@ public final class Sandbox implements AutoCloseable {
     logs.close();
     heartbeats.close();
     local.close();
-    kubeletClient.close();
     client.close();
     try {
       plane.close();

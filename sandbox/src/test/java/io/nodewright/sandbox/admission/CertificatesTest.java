@@ -213,9 +213,9 @@ class CertificatesTest {
     cluster.start(LONG, CertificateSource.OPERATOR);
     cluster.awaitReady();
 
-    assertEquals(2, bundles("nodewright").stream().filter(each -> !each.isEmpty()).count());
-    assertEquals(List.of("", ""), bundles("other"));
-    assertEquals(List.of("", ""), bundles("unlabelled"));
+    assertEquals(3, bundles("nodewright").stream().filter(each -> !each.isEmpty()).count());
+    assertEquals(List.of("", "", ""), bundles("other"));
+    assertEquals(List.of("", "", ""), bundles("unlabelled"));
   }
 
   @Test
