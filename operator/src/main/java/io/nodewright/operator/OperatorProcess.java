@@ -138,6 +138,7 @@ final class OperatorProcess {
     listed.join();
     started.set(true);
     controller.cachesSynced();
+    HeapTrimmer.start(scheduler);
     Thread.ofVirtual().start(() -> ClusterVersion.check(client));
   }
 

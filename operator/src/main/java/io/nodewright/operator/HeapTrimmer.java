@@ -1,0 +1,39 @@
+package io.nodewright.operator;
+
+import io.nodewright.controller.port.Scheduler;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.time.Duration;
+
+/// Keeps resident memory in proportion to the live heap. The serial collector grows its old
+/// generation to the maximum before collecting it, which takes the pod past its memory request.
+final class HeapTrimmer {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /// Less garbage than this is not worth a full collection.
+  private static final long MIN_GROWTH_BYTES = 16L << 20;
+
+  private HeapTrimmer() {}
+
+  static void start(Scheduler scheduler) {
+    scheduler.after(
+        INTERVAL,
+        () -> {
+          trim();
+          start(scheduler);
+        });
+  }
+
+  /// Collects the old generation if it has grown by half. Other collectors have no such pool.
+  static void trim() {
+    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      if (pool.getName().equals("Tenured Gen")) {
+        long live = pool.getCollectionUsage().getUsed();
+        if (pool.getUsage().getUsed() > live + Math.max(MIN_GROWTH_BYTES, live / 2)) {
+          System.gc();
+        }
+      }
+    }
+  }
+}
