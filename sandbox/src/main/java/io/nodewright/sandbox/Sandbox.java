@@ -40,6 +40,7 @@ public final class Sandbox implements AutoCloseable {
   private final SandboxOptions options;
   private final ControlPlane plane;
   private final KubernetesClient client;
+  private final KubernetesClient kubeletClient;
   private final Kubelet kubelet;
   private final ContainerLogServer logs;
   private final Heartbeats heartbeats;
@@ -50,12 +51,9 @@ public final class Sandbox implements AutoCloseable {
   private Sandbox(SandboxOptions options, ControlPlane plane) throws IOException {
     this.options = options;
     this.plane = plane;
-    this.client =
-        new KubernetesClientBuilder()
-            .withHttpClientFactory(new JdkHttpClientFactory())
-            .withConfig(configOf(plane))
-            .build();
-    this.kubelet = new Kubelet(client, options.backOff());
+    this.client = clientOf(plane).build();
+    this.kubeletClient = clientOf(plane).withKubernetesSerialization(new KubeletJson()).build();
+    this.kubelet = new Kubelet(kubeletClient, options.backOff());
     this.logs = new ContainerLogServer(client, folder().resolve("pods"), plane.serverTls());
     KubeletInfo info = new KubeletInfo(client.getKubernetesVersion().getGitVersion(), logs.port());
     this.heartbeats = new Heartbeats(client, info, options.heartbeat());
@@ -177,6 +175,7 @@ public final class Sandbox implements AutoCloseable {
     logs.close();
     heartbeats.close();
     local.close();
+    kubeletClient.close();
     client.close();
     try {
       plane.close();
@@ -215,6 +214,12 @@ public final class Sandbox implements AutoCloseable {
         options.labels(),
         UUID.randomUUID().toString(),
         "hollow://1");
+  }
+
+  private static KubernetesClientBuilder clientOf(ControlPlane plane) {
+    return new KubernetesClientBuilder()
+        .withHttpClientFactory(new JdkHttpClientFactory())
+        .withConfig(configOf(plane));
   }
 
   private static Config configOf(ControlPlane plane) {
