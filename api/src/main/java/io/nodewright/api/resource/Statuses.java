@@ -63,7 +63,9 @@ public final class Statuses {
   /// Whether two statuses are stored alike: in memory, times have fractions of seconds that the API
   /// does not keep.
   public static boolean storedAlike(PublishedStatus one, PublishedStatus other) {
-    return one.equals(other) || write(one).equals(write(other));
+    // During a rollout the counts usually differ, which saves converting two large statuses.
+    return one.completeNodes().equals(other.completeNodes())
+        && (one.equals(other) || write(one).equals(write(other)));
   }
 
   /// The status as one JSON text, in a fixed order; equal statuses are equal texts.

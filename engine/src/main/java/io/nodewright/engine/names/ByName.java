@@ -1,5 +1,6 @@
 package io.nodewright.engine.names;
 
+import java.util.SortedSet;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Arrays;
@@ -132,8 +133,19 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
 
   /// Places of those names here that another map has too.
   public BitSet placesOf(SortedMap<String, ?> others) {
+    return found(eachPlaceOf(copyOf(others)));
+  }
+
+  /// The positions of those `wanted` names that are in this map.
+  ///
+  /// @param wanted in natural order
+  public BitSet placesOfNames(SortedSet<String> wanted) {
+    return found(Places.of(wanted.toArray(String[]::new), names));
+  }
+
+  private BitSet found(int[] places) {
     BitSet found = new BitSet(names.length);
-    for (int place : eachPlaceOf(copyOf(others))) {
+    for (int place : places) {
       if (place >= 0) {
         found.set(place);
       }

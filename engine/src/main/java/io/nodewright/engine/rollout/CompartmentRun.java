@@ -83,12 +83,9 @@ final class CompartmentRun {
 
   private BitSet currentBatch(BatchState stored) {
     BitSet kept = new BitSet();
-    for (String name : stored.currentBatchNodes()) {
-      int node = scope.place(name);
-      if (node >= 0 && (members.contains(node) || outcome(node) == RolloutNode.Outcome.COMPLETE)) {
-        kept.set(node);
-      }
-    }
+    scope.placesOfNames(stored.currentBatchNodes()).stream()
+        .filter(node -> members.contains(node) || outcome(node) == RolloutNode.Outcome.COMPLETE)
+        .forEach(kept::set);
     if (kept.isEmpty() && !stored.shouldStop()) {
       // A canary that was reset keeps its cordon, and its next result must be scored.
       members.adopted().stream()

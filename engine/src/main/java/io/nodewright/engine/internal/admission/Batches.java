@@ -41,7 +41,8 @@ public final class Batches {
 
   private final Compartments compartments;
   private final RolloutStep step;
-  private final BitSet picked;
+  private final BitSet running;
+  private final BitSet admitted;
   private final List<Holds> checked = new ArrayList<>();
   private final SortedMap<String, Held> compartmentHolds = new TreeMap<>();
 
@@ -70,7 +71,8 @@ public final class Batches {
                 roomForMembers(scope),
                 context.view().deleting(),
                 context.now());
-    this.picked = nodes.placesOf(step.membership().pickedAt());
+    this.running = nodes.placesOfNames(step.running());
+    this.admitted = nodes.placesOfNames(step.admitted());
     step.holds().forEach((name, hold) -> compartmentHolds.put(name, BudgetMessages.held(hold)));
     step.membership().batches().forEach(this::holdIfStopped);
   }
@@ -104,8 +106,7 @@ public final class Batches {
     if (!MaintenanceCheck.applies(context)) {
       return List.of();
     }
-    return step.running().stream()
-        .mapToInt(scope.nodes()::place)
+    return running.stream()
         .filter(i -> MaintenanceCheck.wantsSlot(scope.nodes().value(i), checked.get(i)))
         .mapToObj(scope.nodes()::name)
         .toList();
@@ -149,12 +150,12 @@ public final class Batches {
   @SuppressWarnings("ReferenceEquality") // most nodes share one slot, which is quick to compare
   public Slot slot(int position, NodeContext node) {
     Holds holds = checked.get(position);
-    if (picked.get(position) && node.member() && step.running().contains(node.name())) {
+    if (running.get(position) && node.member()) {
       // Without a node order, members that wait for a MaintenancePolicy can share one plan.
       boolean queued = !holds.open() && MaintenanceCheck.among(holds) && !node.unfinishedJob();
       return new Slot(!queued, false, queued ? 0 : step.membership().orderOf(node.name()), holds);
     }
-    if (picked.get(position) && step.admitted().contains(node.name())) {
+    if (admitted.get(position)) {
       return new Slot(false, true, 0, holds.and(ADMITTED));
     }
     Held held =

@@ -25,6 +25,7 @@ public final class NodeContext {
   private final NodeView node;
   private final List<JobFacts> jobs;
   private final boolean member;
+  private final boolean busy;
   private final Optional<OrderGate.Closed> order;
   private @Nullable NodeFacts facts;
   private @Nullable DrainReadiness drain;
@@ -52,6 +53,7 @@ public final class NodeContext {
     this.node = node;
     this.jobs = jobs;
     this.member = member;
+    this.busy = context.seen().busyNodes().containsKey(node.name());
     this.order = order;
   }
 
@@ -160,7 +162,7 @@ public final class NodeContext {
   }
 
   public boolean busy() {
-    return context.seen().busyNodes().containsKey(name());
+    return busy;
   }
 
   /// A foreign object under the name of a Job or ConfigMap that the node still needs.
