@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 public final class FakeKubeApi implements KubeApi {
   private final KubernetesSerialization json = new KubernetesSerialization();
   private final Map<String, Object> responses = new HashMap<>();
+  private final Map<String, Runnable> inFlight = new HashMap<>();
   private final List<Request> requests = new ArrayList<>();
 
   /// A recorded request.
@@ -36,6 +37,11 @@ public final class FakeKubeApi implements KubeApi {
 
   public void answers(String line, Object response) {
     responses.put(line, response);
+  }
+
+  /// Runs `task` before the next such request is answered.
+  void during(String line, Runnable task) {
+    inFlight.put(line, task);
   }
 
   public void refuses(String line, StatusBuilder status) {
@@ -108,6 +114,7 @@ public final class FakeKubeApi implements KubeApi {
   private Optional<Object> send(String method, Ref<?> ref, String body) {
     String line = method + " " + ref.path();
     requests.add(new Request(line, body));
+    Optional.ofNullable(inFlight.remove(line)).ifPresent(Runnable::run);
     Object response = responses.get(line);
     if (response instanceof Status status && "Failure".equals(status.getStatus())) {
       throw new KubernetesClientException(status);

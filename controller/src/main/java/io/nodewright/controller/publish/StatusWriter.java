@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,10 @@ public final class StatusWriter {
   private static final int REST = 9;
 
   /// The age that a stored status should not exceed: its own write, the pause and the next write.
-  private static final Duration TARGET_AGE = Duration.ofSeconds(18);
+  private static final Duration TARGET_AGE = Duration.ofSeconds(15);
+
+  /// An idle API server stores the largest status in about a second.
+  private static final Duration SLOW_AFTER = Duration.ofSeconds(3);
 
   /// A rejected write will not succeed until someone changes a policy or the CRD.
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(30);
@@ -45,6 +49,7 @@ public final class StatusWriter {
 
   private final Map<String, Held> held = new HashMap<>();
   private final Map<String, Long> nextAt = new HashMap<>();
+  private final Map<String, Long> sentAt = new ConcurrentHashMap<>();
   private final Map<String, String> refused = new HashMap<>();
   private final Set<String> late = new HashSet<>();
   private final Set<String> inFlight = new HashSet<>();
@@ -91,6 +96,12 @@ public final class StatusWriter {
       awaited.add(nodeWright);
     }
     return writing;
+  }
+
+  /// Whether a write has been in flight for so long that the API server must be overloaded.
+  public boolean slow(String nodeWright) {
+    Long sent = sentAt.get(nodeWright);
+    return sent != null && scheduler.nanoTime() - sent > SLOW_AFTER.toNanos();
   }
 
   /// Forgets all NodeWrights but these.
@@ -193,7 +204,12 @@ public final class StatusWriter {
       return false;
     }
     long before = scheduler.nanoTime();
-    store.put(seen, status);
+    sentAt.put(seen.name(), before);
+    try {
+      store.put(seen, status);
+    } finally {
+      sentAt.remove(seen.name(), before);
+    }
     boolean wasLate;
     synchronized (this) {
       long now = scheduler.nanoTime();

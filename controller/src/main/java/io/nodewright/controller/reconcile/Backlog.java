@@ -18,6 +18,11 @@ public record Backlog(int limit) {
   /// A Job that waits longer is stuck for its own reasons, and must not hold back other nodes.
   private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
 
+  /// The limit for an overloaded API server. It is never zero, so a rollout always advances.
+  Backlog reduced() {
+    return new Backlog(Math.ceilDiv(limit, 4));
+  }
+
   /// How many more nodes may start.
   ///
   /// @param writing the nodes with requests queued or in flight

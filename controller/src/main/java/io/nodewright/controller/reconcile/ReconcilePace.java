@@ -7,14 +7,14 @@ import java.util.function.LongSupplier;
 /// request after an idle period is not delayed.
 final class ReconcilePace {
 
-  /// Rounds take at most a tenth of a core.
+  /// Rounds take a tenth of the time, unless the delay would exceed [#LONGEST].
   private static final int SHARE = 10;
 
   /// Requests within this time share a round.
   static final Duration SHORTEST = Duration.ofMillis(20);
 
   /// The longest delay, however slow reconciles are.
-  static final Duration LONGEST = Duration.ofSeconds(1);
+  static final Duration LONGEST = Duration.ofSeconds(2);
 
   private final LongSupplier nanoTime;
   private boolean anyRound;

@@ -129,8 +129,7 @@ public final class Reconciler {
       SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
       FleetSnapshot seen = reader.read(busy, refusals.current(caches::mayStillBe), told);
       forgetAllBut(seen.nodeWrights().keySet());
-      int room =
-          backlog.room(seen.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
+      int room = room(seen, nodeWright, now);
       Decision decision = planner.decide(seen, nodeWright, now, memory, room);
       if (reporting && actsOnDroppedMember(decision)) {
         return FIRST_RETRY;
@@ -155,6 +154,12 @@ public final class Reconciler {
     } catch (RuntimeException bug) {
       return afterBug(nodeWright, bug);
     }
+  }
+
+  /// Starts fewer nodes during a slow status write, which competes with their requests.
+  private int room(FleetSnapshot seen, String nodeWright, Instant now) {
+    Backlog allowed = statuses.slow(nodeWright) ? backlog.reduced() : backlog;
+    return allowed.room(seen.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
   }
 
   /// A node that was reset just after it completed must not start while its membership is being

@@ -84,7 +84,7 @@ class StatusWriterTest {
 
   /// Writes take a tenth of the time, unless the status would get too stale.
   @ParameterizedTest
-  @CsvSource({"1, 9", "5, 8", "25, 1"})
+  @CsvSource({"1, 9", "5, 5", "25, 1"})
   void whereAWriteTakesLongTheNextOneWaitsLonger(int seconds, int pause) {
     NodeWrightView seen = anObject(PublishedStatus.NONE);
     takes = Duration.ofSeconds(seconds);
@@ -164,6 +164,32 @@ class StatusWriterTest {
     refusal = Optional.empty();
     runNext();
     assertEquals(List.of("2/3"), written);
+  }
+
+  @Test
+  void aStatusDecidedDuringAWriteIsDroppedAndDecidedAgain() {
+    NodeWrightView seen = anObject(PublishedStatus.NONE);
+    conflict = true;
+    writer.writeSoon(seen, aStatus("1/3"));
+    runNext(); // in flight until the object is read again
+    conflict = false;
+
+    writer.writeSoon(seen, aStatus("2/3"));
+    delayed.removeLast().run();
+    runNext();
+
+    assertEquals(List.of("read"), written);
+    assertEquals(List.of("tuning"), woken);
+  }
+
+  @Test
+  void aWriteThatFailedIsNoLongerSlow() {
+    busy = true;
+    takes = Duration.ofSeconds(35);
+    writer.writeSoon(anObject(PublishedStatus.NONE), aStatus("1/3"));
+    runNext();
+
+    assertEquals(false, writer.slow("tuning"));
   }
 
   private void runNext() {

@@ -52,6 +52,11 @@ class BacklogTest {
     assertEquals(0, backlog.room(jobs, "nw", Set.of("n2", "n3"), START));
   }
 
+  @Test
+  void aReducedLimitStillStartsANode() {
+    assertEquals(1, backlog.reduced().room(List.of(), "nw", Set.of(), START));
+  }
+
   private static JobFacts job(Attempt.Phase phase) {
     var init =
         new Attempt.Container(

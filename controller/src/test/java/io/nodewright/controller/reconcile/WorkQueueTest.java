@@ -75,13 +75,13 @@ class WorkQueueTest {
   }
 
   @Test
-  void noPauseIsLongerThanASecond() {
+  void noPauseIsLongerThanTwoSeconds() {
     queue.wake("a");
     runNext();
     pace.reconcileTook(Duration.ofSeconds(9));
     queue.wake("a");
 
-    assertEquals(Duration.ofSeconds(1), runNext());
+    assertEquals(Duration.ofSeconds(2), runNext());
   }
 
   @Test
