@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// What the plugin of `./nodewright dist` takes for a start, and for a table of many nodes. Nobody
@@ -60,20 +61,14 @@ final class CliBench implements Callable<Integer> {
       description = "Runs of each command (default: ${DEFAULT-VALUE}).")
   private int runs;
 
-  @Option(
-      names = "--program",
-      paramLabel = "FILE",
-      defaultValue = "dist/kubectl-nodewright-linux-amd64/bin/kubectl-nodewright",
-      description = "The executable (default: ${DEFAULT-VALUE}).")
-  private Path program;
+  @Mixin private final PluginOption plugin = new PluginOption();
 
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
-    Path executable = Path.of(System.getProperty("project.root", ".")).resolve(program);
-    if (!Files.isExecutable(executable)) {
-      System.err.println(executable + " not found; build it with: ./nodewright dist");
+    if (!plugin.check()) {
       return 1;
     }
+    Path executable = plugin.executable();
     Path folder = Files.createTempDirectory("nodewright-bench");
     System.out.printf("%-40s %12s %14s %10s%n", "", "best wall", "CPU", "resident");
     CliRun alone = new CliRun(executable, folder.resolve("no-kubeconfig"));

@@ -19,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Times `kubectl nodewright plan` for an install that drains and reboots every node. Nodes and
@@ -56,20 +57,14 @@ final class PlanBench implements Callable<Integer> {
       description = "Runs of each case (default: ${DEFAULT-VALUE}).")
   private int runs;
 
-  @Option(
-      names = "--program",
-      paramLabel = "FILE",
-      defaultValue = "dist/kubectl-nodewright-linux-amd64/bin/kubectl-nodewright",
-      description = "The executable (default: ${DEFAULT-VALUE}).")
-  private Path program;
+  @Mixin private final PluginOption plugin = new PluginOption();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path executable = Path.of(System.getProperty("project.root", ".")).resolve(program);
-    if (!Files.isExecutable(executable)) {
-      System.err.println(executable + " not found; build it with: ./nodewright dist");
+    if (!plugin.check()) {
       return 1;
     }
+    Path executable = plugin.executable();
     Path folder = Files.createTempDirectory("nodewright-bench");
     try (Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder))) {
       sandbox.installKinds();

@@ -1,0 +1,29 @@
+package io.nodewright.bench;
+
+import io.nodewright.sandbox.process.Checkout;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/// The packaged plugin that a benchmark runs.
+final class PluginOption {
+
+  @Option(
+      names = "--program",
+      paramLabel = "FILE",
+      description = "The executable (default: ${DEFAULT-VALUE}).")
+  Path program = Path.of("dist/kubectl-nodewright-linux-amd64/bin/kubectl-nodewright");
+
+  Path executable() {
+    return Checkout.root().resolve(program);
+  }
+
+  /// Whether the plugin exists. If not, prints how to build it.
+  boolean check() {
+    boolean built = Files.isExecutable(executable());
+    if (!built) {
+      System.err.println(executable() + " not found; build it with: ./nodewright dist");
+    }
+    return built;
+  }
+}
