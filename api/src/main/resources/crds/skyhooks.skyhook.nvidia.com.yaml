@@ -630,7 +630,7 @@ spec:
                   additionalProperties:
                     format: int32
                     type: integer
-                  description: SKYHOOK_NODE_ORDER of each admitted node.
+                  description: SKYHOOK_NODE_ORDER of each admitted node; provisional until its first Job starts.
                   type: object
                   x-kubernetes-map-type: atomic
                 nodeOrderOffset:

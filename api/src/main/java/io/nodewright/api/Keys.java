@@ -76,6 +76,10 @@ public final class Keys {
   /// Annotation: the autoscaler annotations that the operator added, separated by commas.
   public static final String SCALE_DOWN_GUARDS = PREFIX + "scaleDownGuards";
 
+  /// Annotation: the MaintenancePolicies whose health checks and soak the node has yet to pass,
+  /// separated by commas.
+  public static final String UNVERIFIED = PREFIX + "unverified";
+
   /// Label: leave this node alone; only [#TRUE] switches it on.
   public static final String IGNORE = PREFIX + "ignore";
 
@@ -86,6 +90,8 @@ public final class Keys {
   static final String DRAIN_START = PREFIX + "drainStart_";
   static final String DRAIN_BLOCKED = PREFIX + "drainBlocked_";
   static final String REBOOTED = PREFIX + "rebooted_";
+  static final String MANAGED = PREFIX + "managed_";
+  static final String ROLLOUT = PREFIX + "rollout_";
 
   // On Jobs, Pods, ConfigMaps and what the chart installs.
 
@@ -138,8 +144,11 @@ public final class Keys {
   /// Annotation of package ConfigMaps: the package's version.
   public static final String PACKAGE_VERSION = PREFIX + "Package.Version";
 
-  /// Annotation of package ConfigMaps: [#CONFIG_GATE_OPEN] from the opening of the config gate
-  /// until the data is replaced.
+  /// Annotation of package ConfigMaps: the node that has `SKYHOOK_NODE_ORDER` 0.
+  public static final String FIRST_NODE = PREFIX + "first-node";
+
+  /// Annotation of package ConfigMaps: [#CONFIG_GATE_OPEN] if an earlier release was about to
+  /// replace the data.
   public static final String CONFIG_GATE = PREFIX + "config-gate";
 
   /// The only value of [#CONFIG_GATE].
@@ -213,6 +222,16 @@ public final class Keys {
   /// Annotation of a Node: an own reboot that must not run again.
   public static String rebooted(String nodeWright) {
     return REBOOTED + nodeWright;
+  }
+
+  /// Annotation of a Node: the NodeWright has managed it, and what its host has. Survives a reset.
+  public static String managed(String nodeWright) {
+    return MANAGED + nodeWright;
+  }
+
+  /// Annotation of a Node: its node order, batch and last handled boot.
+  public static String rollout(String nodeWright) {
+    return ROLLOUT + nodeWright;
   }
 
   /// Annotation of a Node: it was tainted as new with that taint. A taint key that does not fit

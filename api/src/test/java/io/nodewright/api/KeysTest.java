@@ -26,12 +26,14 @@ class KeysTest {
       nodewright.nvidia.com/drainStart_
       nodewright.nvidia.com/expiration
       nodewright.nvidia.com/failure-cause
+      nodewright.nvidia.com/first-node
       nodewright.nvidia.com/generation
       nodewright.nvidia.com/ignore
       nodewright.nvidia.com/interrupt
       nodewright.nvidia.com/last-logs
       nodewright.nvidia.com/legacy-migrated-at
       nodewright.nvidia.com/legacy-pruned-at
+      nodewright.nvidia.com/managed_
       nodewright.nvidia.com/mirrored-from
       nodewright.nvidia.com/mirrored-generation
       nodewright.nvidia.com/name
@@ -49,6 +51,7 @@ class KeysTest {
       nodewright.nvidia.com/resource-id
       nodewright.nvidia.com/restart-allowance
       nodewright.nvidia.com/restart-limit-exceeded
+      nodewright.nvidia.com/rollout_
       nodewright.nvidia.com/runtimeRequiredCordon
       nodewright.nvidia.com/runtimeRequiredTaint
       nodewright.nvidia.com/scaleDownGuards
@@ -59,6 +62,7 @@ class KeysTest {
       nodewright.nvidia.com/status_
       nodewright.nvidia.com/stopped-compartments
       nodewright.nvidia.com/told
+      nodewright.nvidia.com/unverified
       nodewright.nvidia.com/v1alpha1
       nodewright.nvidia.com/version
       nodewright.nvidia.com/version_

@@ -16,7 +16,6 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -244,29 +243,16 @@ class ConfigGateTest {
   static Stream<Arguments> order() {
     return Row.table(
         row(
-            "LO5 LO2 LO3 LO4 mark, keys, records, data: each is seen stored before the next",
+            "an edit is one write, and no stage starts before it is seen",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2"));
               fleet.pass("nw");
-              assertTrue(fleet.gateOpen("nw", P));
-              assertEquals(Map.of(), fleet.published("nw").configUpdates());
-              fleet.pass("nw");
-              assertEquals(Map.of("p", List.of("a")), fleet.published("nw").configUpdates());
-              assertEquals("config/complete", fleet.at("n1", "nw", P));
-              fleet.pass("nw");
-              assertEquals("config/in_progress", fleet.at("n1", "nw", P));
-              assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
-              assertEquals("none", fleet.running("n1", "p"));
-              fleet.pass("nw");
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
-              assertFalse(fleet.gateOpen("nw", P));
-              assertEquals(
-                  "none", fleet.running("n1", "p"), "started by a pass that sees the data");
+              assertEquals("config/complete", fleet.at("n1", "nw", P));
               assertEquals(
                   List.of("Package [p:1.0.0]: configMap keys [a] are delivered"),
                   events(fleet, "ConfigApplied"));
-              fleet.pass("nw");
-              assertEquals("config", fleet.running("n1", "p"));
+              assertEquals("config", fleet.settle().running("n1", "p"));
             }),
         row(
             "LO5 stopped after any write, the change ends the same",
@@ -301,8 +287,7 @@ class ConfigGateTest {
             "LX11 what a Job of the old data comes to during the change counts for nothing",
             () -> {
               TestFleet fleet = failingAtConfig().edit("nw", nw("2"));
-              fleet.pass("nw"); // marked
-              fleet.pass("nw"); // keys stored
+              fleet.pass("nw"); // delivered
               fleet.complete("n2", "p");
               fleet.settle();
               assertEquals("config/in_progress", fleet.at("n2", "nw", P));
@@ -316,7 +301,7 @@ class ConfigGateTest {
             "LO2 an edit half-way joins, with its keys",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2"));
-              passes(fleet, 3);
+              passes(fleet, 2);
               fleet.edit("nw", aNodeWright("nw").with(configured("3").config("b", "1"))).settle();
               assertEquals(Map.of("a", "3", "b", "1"), fleet.delivered("nw", P));
               assertEquals(Map.of("p", List.of("a", "b")), fleet.published("nw").configUpdates());
@@ -342,27 +327,23 @@ class ConfigGateTest {
               assertEquals(Map.of("a", "2", "b", "1"), fleet.delivered("nw", P));
             }),
         row(
-            "LC1 paused half-way it stops, resumed it goes on",
+            "a pause stops a delivered edit until it is resumed",
             () -> {
               TestFleet fleet = done("n1", "n2").edit("nw", nw("2"));
-              passes(fleet, 2);
-              fleet.edit("nw", nw("2").paused()).settle();
-              assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
+              fleet.pass("nw");
+              assertEquals(List.of(), fleet.edit("nw", nw("2").paused()).settle().nodesAtWork());
               fleet.edit("nw", nw("2")).runToTheEnd();
-              assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
-              assertEquals("config/complete", fleet.at("n1", "nw", P));
+              assertEquals("2", ranConfigWith(fleet, "n1"));
             }),
         row(
-            "LC6 a record that becomes unreadable half-way stops it until it is repaired",
+            "a node whose record is unreadable during an edit catches up once it is repaired",
             () -> {
               TestFleet fleet = done("n1", "n2").edit("nw", nw("2"));
-              passes(fleet, 2);
+              fleet.pass("nw");
               NodeState good = fleet.view("n2").record("nw").state();
-              fleet.record("n2", "nw", new NodeState.Unreadable("not JSON")).settle();
-              assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
-              fleet.record("n2", "nw", good).runToTheEnd();
-              assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
-              assertEquals("2", ranConfigWith(fleet, "n2"));
+              fleet.record("n2", "nw", new NodeState.Unreadable("not JSON")).runToTheEnd();
+              assertEquals("1", ranConfigWith(fleet, "n2"));
+              assertEquals("2", ranConfigWith(fleet.record("n2", "nw", good).runToTheEnd(), "n2"));
             }),
         row(
             "LO3 a node that joins half-way with a done record is set back too",
@@ -381,16 +362,13 @@ class ConfigGateTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "LC2 an uninstall asked for half-way begins after the change",
+            "an uninstall does not wait for an edit that the node has not begun",
             () -> {
               TestFleet fleet = enabled(false, "1").runToTheEnd();
-              fleet.edit("nw", nwEnabled(false, "2"));
-              passes(fleet, 2);
-              fleet.edit("nw", nwEnabled(true, "2")).pass("nw");
-              assertEquals("config/in_progress", fleet.at("n1", "nw", P));
-              fleet.runToTheEnd();
-              assertEquals("none", fleet.at("n1", "nw", P));
-              assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
+              fleet.edit("nw", nwEnabled(false, "2")).pass("nw");
+              assertEquals(
+                  "uninstall", fleet.edit("nw", nwEnabled(true, "2")).settle().running("n1", "p"));
+              assertEquals("none", fleet.runToTheEnd().at("n1", "nw", P));
             }),
         row(
             "LF5 deleted half-way the change is left and the package uninstalled",
@@ -457,10 +435,7 @@ class ConfigGateTest {
                       .restoreConfigMap("nw", PackageRef.parse(P), new TreeMap<>(Map.of("a", "0")))
                       .nodeWright(nw("1"))
                       .settle();
-              assertEquals("apply", fleet.running("n1", "p"));
-              fleet.complete("n1", "p").settle().complete("n1", "p").settle();
-              assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
-              assertEquals("config", fleet.running("n1", "p"));
+              assertEquals(Map.of("a", "1"), fleet.configOfJob("n1", "p", Stage.APPLY));
               assertEquals(List.of(), events(fleet, "ConfigNotKnown"));
             }),
         row(
@@ -551,38 +526,26 @@ class ConfigGateTest {
               assertEquals("config", fleet.running("n1", "p"));
             }),
         row(
-            "LO3 deselected nodes without a digest keep the old data, and that is said once",
+            "a deselected node without a digest gets one, and catches up when it is selected again",
             () -> {
               TestFleet fleet =
                   new TestFleet()
                       .node(aNode("n1").label("zone", "east"))
-                      .node(aNode("n2").label("zone", "east"))
                       .nodeWright(nw("1").selecting("zone", "east"))
                       .runToTheEnd()
                       .withoutConfigDigests("nw");
               fleet.relabel("n1", "zone", "west").settle();
-              fleet.edit("nw", nw("2").selecting("zone", "east"));
-              List<String> told = new ArrayList<>();
-              for (int i = 0; i < 8; i++) {
-                fleet.pass("nw");
-                told.addAll(events(fleet, "ConfigMissed"));
-              }
-              assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
+              fleet.edit("nw", nw("2").selecting("zone", "east")).settle();
               assertEquals(
-                  List.of(
-                      "Package [p:1.0.0]: node(s) n1 are not selected and keep their previous config;"
-                          + " run `package rerun p --stage config` for them when they are selected again"),
-                  told);
-              fleet.relabel("n1", "zone", "east").settle();
-              assertEquals("config/complete", fleet.at("n1", "nw", P));
+                  "2", ranConfigWith(fleet.relabel("n1", "zone", "east").runToTheEnd(), "n1"));
             }),
         row(
-            "LO1 data edited by hand goes back through the gate",
+            "data that was edited by hand is restored, and no node runs it",
             () -> {
               TestFleet fleet = done("n1");
               fleet.editConfigMap("nw", P, new TreeMap<>(Map.of("a", "mine"))).settle();
               assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
-              assertEquals("config", fleet.running("n1", "p"));
+              assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
             "J48 a key added through the gate replaces a Job that runs",

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.status.PublishedStatus;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +47,8 @@ class LargeStatusTest {
         fleet.condition("nw", "StatusTruncated").orElseThrow().message());
     assertEquals(1_200, fleet.last().status().nodeStatus().size(), "metrics count every node");
 
-    fleet.maxStarts(2).pass("nw");
+    fleet.maxStarts(1).pass("nw");
+    fleet.pass("nw");
     fleet.maxStarts(0).settle().complete(name(0), "a").settle().complete(name(0), "a");
     fleet.pass("nw");
     var write = (Action.WriteStatus) fleet.pass("nw").own().getFirst();
@@ -56,12 +58,18 @@ class LargeStatusTest {
   }
 
   @Test
-  void membersLeaveRoomForBootIdsIfRebootsAreTracked() {
-    PublishedStatus status =
-        fleet(new TestFleet().settings(Fixtures.reapplying()), 1_200).published("nw");
-
-    assertEquals(1_200, status.nodeBootIds().size());
-    assertFalse(status.nodePriority().isEmpty());
+  void rebootsAreTrackedAlthoughTheStatusHasNoRoomForBootIds() {
+    TestFleet fleet = fleet(new TestFleet().settings(Fixtures.reapplying()), 1_200);
+    fleet.maxStarts(1).pass("nw");
+    fleet.maxStarts(0).runToTheEnd();
+    assertEquals(Map.of(), fleet.published("nw").nodeBootIds());
+    assertEquals(
+        "none",
+        fleet
+            .reboot(name(0))
+            .maxStarts(1)
+            .settleUntil(() -> !fleet.events("Reset").isEmpty())
+            .at(name(0), "nw", "a|1.0.0"));
   }
 
   @Test

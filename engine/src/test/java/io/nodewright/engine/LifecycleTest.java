@@ -154,10 +154,10 @@ class LifecycleTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "L17 a running install of the old version is ended",
+            "a running install of the old version is ended, and the new one is installed in full",
             () -> {
               TestFleet fleet = one("1.0.0").settle().edit("nw", nw("2.0.0")).settle();
-              assertEquals("upgrade/in_progress", fleet.at("n1", "nw", P2));
+              assertEquals("apply/in_progress", fleet.at("n1", "nw", P2));
               assertEquals(1, fleet.jobs().stream().filter(j -> j.unfinished()).count());
             }),
         row(

@@ -17,8 +17,10 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.ConfigGates;
+import io.nodewright.engine.internal.plan.NodeOrders;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlans;
+import io.nodewright.engine.internal.plan.SharedState;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.rollout.Budget;
@@ -134,13 +136,18 @@ class NodeClassTest {
         new Batches(scope, AdmissionChecks.of(scope), i -> RolloutNodes.of(alone.get(i))).step(),
         batches.step());
     ConfigGates gates = new ConfigGates(context, scope);
+    SharedState alike = new SharedState(gates, new NodeOrders(context));
     NodePlans plans =
-        planner.plan(batches, new StartLimit(Integer.MAX_VALUE), gates, new Verdicts.Builder(0));
+        planner.plan(
+            batches,
+            new StartLimit(Integer.MAX_VALUE),
+            new SharedState(gates, new NodeOrders(context)),
+            new Verdicts.Builder(0));
     for (int i = 0; i < alone.size(); i++) {
       NodeContext node = alone.get(i);
       assertEquals(node.facts(), scope.nodes().value(i).facts());
       assertEquals(
-          NodePlan.of(node, batches.slot(i, node), gates), on(node.name(), plans.all().value(i)));
+          NodePlan.of(node, batches.slot(i, node), alike), on(node.name(), plans.all().value(i)));
     }
     return alone.size() - plans.individual().size();
   }
@@ -150,6 +157,7 @@ class NodeClassTest {
         plan.actions(),
         plan.status(),
         plan.complete(),
+        plan.settled(),
         plan.published(),
         plan.started(),
         plan.verdicts().stream().map(verdict -> verdict.on(node)).toList(),

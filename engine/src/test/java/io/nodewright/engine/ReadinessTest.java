@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.engine.configgate.ConfigDigest;
+import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
@@ -16,6 +16,7 @@ import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.status.Condition;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,10 +111,11 @@ class ReadinessTest {
     fleet
         .nodeWright(with(tuned()))
         .runToTheEnd()
-        .entry("n1", "nw", "a|1.0.0", Stage.CONFIG, StageState.COMPLETE);
+        .entry("n1", "nw", "a|1.0.0", Stage.CONFIG, StageState.COMPLETE)
+        .remove("n1", "nw", NodeEdit.Key.MANAGED);
     recreate(tuned().config("kernel", "2"));
-    fleet.settleUntil(() -> !fleet.events("ConfigInterruptSkipped").isEmpty());
     assertEquals(List.of("n2"), fleet.settle().nodesAtWork());
+    assertEquals(List.of("n2"), fleet.cordoned());
   }
 
   @Test
@@ -131,8 +133,14 @@ class ReadinessTest {
   @Test
   void storedDigestsKeepTheirMeaning() {
     PackageSpec spec = tuned().build();
+    String released = "8dbf69b29b73d092,kernel=07f8bc07b4ba5002";
+    assertTrue(spec.checksum().matches(released));
     assertEquals(
-        "8dbf69b29b73d092,kernel=07f8bc07b4ba5002", ConfigDigest.of(spec, spec.configMap()));
+        Set.of("kernel"),
+        tuned()
+            .config("kernel", "2")
+            .build()
+            .interrupting(tuned().config("kernel", "2").build().checksum().changedSince(released)));
   }
 
   @Test

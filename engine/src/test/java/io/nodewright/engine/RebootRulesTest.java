@@ -72,14 +72,14 @@ class RebootRulesTest {
               TestFleet fleet = fleet(true).runToTheEnd().reboot("n1");
               fleet.pass("nw");
               assertTrue(fleet.jobNames().isEmpty());
-              assertEquals(NodeRecord.NONE, fleet.view("n1").record("nw"));
+              assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").stateText());
               assertEquals("boot-n1", fleet.published("nw").nodeBootIds().get("n1"));
               assertEquals(2, events(fleet));
               assertEquals("REBOOTED", fleet.verdict("n1", ""));
               fleet.pass("nw");
               assertEquals(
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
-              assertEquals(NodeRecord.NONE, fleet.view("n1").record("nw"));
+              assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").stateText());
               assertEquals(0, events(fleet));
               fleet.settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -147,7 +147,7 @@ class RebootRulesTest {
               TestFleet fleet = fleet(true).runToTheEnd();
               PackageRecord old =
                   new PackageRecord(
-                      new PackageRef("p", "0.9.0"),
+                      new PackageRef("gone", "0.9.0"),
                       "example/p",
                       "",
                       Stage.UNINSTALL,
@@ -160,7 +160,7 @@ class RebootRulesTest {
               entries.put(old.ref(), old);
               fleet.record("n1", "nw", new NodeState.Known(entries)).settle();
               fleet.reboot("n1").settle();
-              assertEquals("uninstall/erroring", fleet.at("n1", "nw", "p|0.9.0"));
+              assertEquals("uninstall/erroring", fleet.at("n1", "nw", "gone|0.9.0"));
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               fleet.runToTheEnd();
               assertEquals("config/complete", fleet.at("n1", "nw", P));

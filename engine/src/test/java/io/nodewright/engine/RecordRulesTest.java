@@ -114,7 +114,7 @@ class RecordRulesTest {
             "LR7 a record that would outgrow its node is not begun, and what to do is said",
             () -> {
               TestFleet fleet = one();
-              SortedMap<String, String> huge = new TreeMap<>(Map.of("x", "y".repeat(128 * 1024)));
+              SortedMap<String, String> huge = new TreeMap<>(Map.of("x", "y".repeat(192 * 1024)));
               fleet.record("n1", "other", new NodeState.Unreadable(huge.toString())).settle();
               assertEquals("none", fleet.at("n1", "nw", P));
               assertEquals("RECORD_TOO_LARGE", fleet.verdict("n1", "p"));
@@ -130,7 +130,7 @@ class RecordRulesTest {
                       .nodes("n1")
                       .nodeWright(nw(aPackage("p", "1.0.0").interrupt(Interrupt.Type.REBOOT)));
               fleet.pods().add(aPod("web"));
-              SortedMap<String, String> huge = new TreeMap<>(Map.of("x", "y".repeat(128 * 1024)));
+              SortedMap<String, String> huge = new TreeMap<>(Map.of("x", "y".repeat(192 * 1024)));
               fleet.record("n1", "other", new NodeState.Unreadable(huge.toString())).settle();
               assertEquals("schedulable", fleet.cordon("n1"));
               assertEquals(List.of(), fleet.pods().calls());
@@ -463,42 +463,16 @@ class RecordRulesTest {
               assertEquals(0, told);
             }),
         row(
-            "L42 a version changed in mid-uninstall: its Job ends, that is said, nothing installs",
+            "an uninstall finishes although the version changes, and nothing is installed",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
-              fleet.edit("nw", enabled(true)).settle();
-              fleet.edit("nw", nw(aPackage("p", "2.0.0").uninstall(true, true)));
-              fleet.pass("nw");
-              assertEquals(1, events(fleet, "UninstallVersionChanged").size());
-              fleet.settle();
-              assertEquals("uninstall", fleet.running("n1", "p"));
-              assertEquals("UNINSTALL_SUPERSEDED", fleet.verdict("n1", "p"));
-              fleet.complete("n1", "p").settle();
-              assertEquals("none", fleet.at("n1", "nw", P));
-              assertEquals("none", fleet.at("n1", "nw", "p|2.0.0"));
-              assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
-            }),
-        row(
-            "L42 a version changed before the uninstall began leaves the old one, and that is said",
-            () -> {
-              TestFleet fleet =
-                  new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
+              String job =
+                  fleet.edit("nw", enabled(true)).settle().job("n1", "p").orElseThrow().uid();
               fleet.edit("nw", nw(aPackage("p", "2.0.0").uninstall(true, true))).settle();
-              assertEquals("config/complete", fleet.at("n1", "nw", P));
-              assertEquals("UNINSTALL_SUPERSEDED", fleet.verdict("n1", "p"));
-            }),
-        row(
-            "a deletion warns of a version that it cannot uninstall, and the remedy removes it",
-            () -> {
-              TestFleet fleet =
-                  new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
-              fleet.edit("nw", nw(aPackage("p", "2.0.0").uninstall(true, false))).delete("nw");
-              fleet.pass("nw");
-              fleet.pass("nw");
-              assertEquals(1, events(fleet, "UninstallVersionChanged").size());
-              assertEquals("config/complete", fleet.at("n1", "nw", P));
-              assertEquals("none", fleet.nodeWright(enabled(true)).runToTheEnd().at("n1", "nw", P));
+              assertEquals(job, fleet.job("n1", "p").orElseThrow().uid());
+              assertEquals(Map.of(), fleet.complete("n1", "p").settle().entries("n1", "nw"));
+              assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
             "L61 LF2 a repaired record lets the deletion go on",

@@ -331,8 +331,7 @@ class RolloutRulesTest {
                   admits.nodes().stream()
                       .flatMap(n -> n.actions().stream())
                       .noneMatch(a -> a instanceof Action.CreateStageJob));
-              fleet.pass("nw");
-              assertEquals(List.of("n1", "n2"), fleet.nodesAtWork());
+              assertEquals(List.of("n1", "n2"), fleet.settle().nodesAtWork());
             }),
         row(
             "a node that joins waits for a batch only where not all may run at once",
@@ -562,7 +561,8 @@ class RolloutRulesTest {
               fleet.delete("nw").nodeWright(other().priority(20)).settle();
               assertEquals("none", fleet.running("n1", "q"));
               fleet.record("n1", "nw", NodeState.EMPTY).settle();
-              assertEquals("apply", fleet.running("n1", "q"));
+              assertEquals("uninstall", fleet.running("n1", "p"));
+              assertEquals("apply", fleet.complete("n1", "p").settle().running("n1", "q"));
             }),
         row(
             "R75 paused in mid-stage it keeps slot and entry",

@@ -354,25 +354,33 @@ class RuntimeRequiredTest {
                   new TestFleet().settings(reapply(true)).nodes("n1").nodeWright(rebooting());
               runUntilReboot(fleet);
               fleet.reboot("n1").settle();
-              assertEquals("nw-uid-nw-1_p_1.0.0", fleet.view("n1").record("nw").rebootedText());
+
               fleet.complete("n1", "p").settle(); // apply
               fleet.complete("n1", "p"); // config
               fleet.settleUntil(() -> !fleet.events("RebootSkipped").isEmpty());
               assertEquals(
-                  "Node: [nw] node already rebooted for nw-uid-nw-1_p_1.0.0",
+                  "Node: [nw] node already rebooted for p",
                   fleet.events("RebootSkipped").getFirst());
               fleet.runToTheEnd();
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", P));
               assertTrue(fleet.jobs().stream().noneMatch(job -> job.key().stage().isInterrupt()));
             }),
         row(
-            "R97 a later generation reboots again",
+            "config that the host has not booted with reboots again",
             () -> {
               TestFleet fleet =
                   new TestFleet().settings(reapply(true)).nodes("n1").nodeWright(rebooting());
               runUntilReboot(fleet);
               fleet.reboot("n1").settle();
-              fleet.edit("nw", rebooting().priority(7));
+              fleet
+                  .runToTheEnd()
+                  .edit(
+                      "nw",
+                      rebooting()
+                          .with(
+                              aPackage("p", "1.0.0")
+                                  .config("a", "1")
+                                  .configInterrupt("a", Interrupt.Type.REBOOT)));
               runUntilReboot(fleet);
               assertEquals("interrupt/in_progress", fleet.at("n1", "nw", P));
             }));

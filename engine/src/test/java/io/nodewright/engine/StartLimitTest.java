@@ -30,9 +30,9 @@ class StartLimitTest {
 
   @Test
   void nodesInProgressFinishWhileNoneMayStart() {
-    fleet.nodeWright(plain).maxStarts(0).settle().maxStarts(2).pass("nw");
+    fleet.nodeWright(plain).maxStarts(0).settle().maxStarts(1).pass("nw");
+    fleet.pass("nw");
     assertEquals(List.of("n1", "n2"), fleet.nodesAtWork());
-
     fleet.maxStarts(0).runToTheEnd();
 
     assertEquals("2/4", fleet.published("nw").completeNodes());

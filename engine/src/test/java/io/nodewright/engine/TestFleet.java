@@ -6,7 +6,6 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.action.StageJob;
-import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.AdmissionChecks;
@@ -21,13 +20,16 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.engine.maintenance.MaintenanceStatus;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.EngineSettings;
+import io.nodewright.engine.snapshot.FirstNode;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.MetadataView;
 import io.nodewright.engine.snapshot.NodeMarks;
@@ -248,9 +250,10 @@ public final class TestFleet {
       for (String name : List.copyOf(nodeWrights.keySet())) {
         quiet &= pass(name).quiet();
       }
-      var updates = Engine.allocate(snapshot(), slotsWanted, health, now).updates();
-      updates.forEach(this::maintenance);
-      quiet &= updates.isEmpty();
+      Allocation allocation = Engine.allocate(snapshot(), slotsWanted, health, now);
+      allocation.updates().forEach(this::maintenance);
+      allocation.unverified().forEach(this::unverified);
+      quiet &= allocation.updates().isEmpty() && allocation.unverified().isEmpty();
       if (quiet) {
         return this;
       }
@@ -321,7 +324,8 @@ public final class TestFleet {
     for (String node : List.copyOf(nodes.keySet())) {
       SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(entries(node, nodeWright));
       entries.replaceAll((_, entry) -> entry.withConfigDigest(""));
-      record(node, nodeWright, new NodeState.Known(entries));
+      record(node, nodeWright, new NodeState.Known(entries))
+          .remove(node, nodeWright, NodeEdit.Key.MANAGED, NodeEdit.Key.ROLLOUT);
     }
     return this;
   }
@@ -660,7 +664,9 @@ public final class TestFleet {
 
   public TestFleet record(String node, String nodeWright, NodeState state) {
     return change(
-        node, view -> withRecord(view, nodeWright, withState(view.record(nodeWright), state)));
+        node,
+        view ->
+            withRecord(view, nodeWright, TestRecords.withState(view.record(nodeWright), state)));
   }
 
   /// Sets a recorded entry by hand, as a person or an older operator might.
@@ -860,12 +866,10 @@ public final class TestFleet {
                   false,
                   dataOf(owner.name() + "-" + spec.ref().key()).orElse(spec.configMap())));
       case Action.OpenConfigGate(ConfigMapView seen) -> replace(seen, seen.data(), true);
-      case Action.ReplaceConfigMap(ConfigMapView seen, NodeWrightView _, var spec) -> {
-        if (!seen.gateOpen()) {
-          throw new AssertionError("data replaced behind a closed gate: " + action);
-        }
-        replace(seen, spec.configMap(), false);
-      }
+      case Action.ReplaceConfigMap(ConfigMapView seen, NodeWrightView _, var spec) ->
+          replace(seen, spec.configMap(), false);
+      case Action.ClaimFirstNode(ConfigMapView seen, FirstNode claim) ->
+          replace(seen, seen.data(), seen.gateOpen(), claim);
       case Action.DeleteConfigMap(ConfigMapView seen) -> configMaps.remove(seen.name());
       case Action.AddFinalizer(NodeWrightView seen) ->
           change(seen, true, seen.operatorVersion(), seen.status());
@@ -930,6 +934,11 @@ public final class TestFleet {
   }
 
   private void replace(ConfigMapView seen, SortedMap<String, String> data, boolean gateOpen) {
+    replace(seen, data, gateOpen, seen.firstNode());
+  }
+
+  private void replace(
+      ConfigMapView seen, SortedMap<String, String> data, boolean gateOpen, FirstNode claim) {
     ConfigMapView current = configMaps.get(seen.name());
     if (current == null || !current.resourceVersion().equals(seen.resourceVersion())) {
       throw new AssertionError("replaced on stale facts: " + seen);
@@ -945,7 +954,8 @@ public final class TestFleet {
             seen.ownerUid(),
             seen.deleting(),
             gateOpen,
-            data));
+            data,
+            claim));
   }
 
   private static JobFacts deleting(JobFacts j) {
@@ -1054,7 +1064,7 @@ public final class TestFleet {
     }
     NodeRecord record = view.record(patch.nodeWright());
     for (NodeEdit edit : patch.edits()) {
-      record = edited(record, edit);
+      record = TestRecords.edited(record, edit);
     }
     boolean release = patch.edits().stream().anyMatch(NodeEdit.ReleaseCordon.class::isInstance);
     if (release
@@ -1084,7 +1094,10 @@ public final class TestFleet {
               .ownTaint(node, false);
       case NodeEdit.PreventScaleDown _ -> scaleDown(node, true);
       case NodeEdit.AllowScaleDown _ -> scaleDown(node, false);
+      case NodeEdit.PutUnverified(var policies) -> unverified(node, policies);
       case NodeEdit.PutRebooted _,
+          NodeEdit.PutManaged _,
+          NodeEdit.PutRollout _,
           NodeEdit.PutRecords _,
           NodeEdit.PutStatus _,
           NodeEdit.PutVersion _,
@@ -1123,11 +1136,12 @@ public final class TestFleet {
 
   /// Another field manager claims `spec.unschedulable`.
   public TestFleet claimCordon(String node, String manager) {
-    return marks(node, m -> new NodeMarks(List.of(manager), m.ownTaint(), m.scaleDown()));
+    return marks(
+        node, m -> new NodeMarks(List.of(manager), m.ownTaint(), m.scaleDown(), m.unverified()));
   }
 
   private void ownTaint(String node, boolean own) {
-    marks(node, m -> new NodeMarks(m.cordonClaims(), own, m.scaleDown()));
+    marks(node, m -> new NodeMarks(m.cordonClaims(), own, m.scaleDown(), m.unverified()));
   }
 
   private void scaleDown(String node, boolean prevented) {
@@ -1137,7 +1151,12 @@ public final class TestFleet {
             new NodeMarks(
                 m.cordonClaims(),
                 m.ownTaint(),
-                new NodeMarks.ScaleDown(prevented, List.of(), List.of())));
+                new NodeMarks.ScaleDown(prevented, List.of(), List.of()),
+                m.unverified()));
+  }
+
+  private void unverified(String node, List<String> policies) {
+    marks(node, m -> new NodeMarks(m.cordonClaims(), m.ownTaint(), m.scaleDown(), policies));
   }
 
   private TestFleet marks(String node, UnaryOperator<NodeMarks> edit) {
@@ -1214,8 +1233,9 @@ public final class TestFleet {
                 view,
                 nodeWright,
                 there
-                    ? edited(view.record(nodeWright), new NodeEdit.Cordon())
-                    : edited(view.record(nodeWright), new NodeEdit.ReleaseCordon(false))));
+                    ? TestRecords.edited(view.record(nodeWright), new NodeEdit.Cordon())
+                    : TestRecords.edited(
+                        view.record(nodeWright), new NodeEdit.ReleaseCordon(false))));
   }
 
   /// The sentence of a verdict.
@@ -1301,19 +1321,33 @@ public final class TestFleet {
     return DrainStart.read(view(node).record("nw").drainStartText()).orElseThrow();
   }
 
-  /// What the command line's reset of a selected node removes (02 §4.16).
+  /// Removes what any plugin's reset removes from a selected node.
   public TestFleet reset(String node, String nodeWright) {
+    return remove(
+        node,
+        nodeWright,
+        NodeEdit.Key.STATE,
+        NodeEdit.Key.STATUS,
+        NodeEdit.Key.STATUS_LABEL,
+        NodeEdit.Key.VERSION,
+        NodeEdit.Key.DRAIN_START,
+        NodeEdit.Key.DRAIN_BLOCKED,
+        NodeEdit.Key.REBOOTED);
+  }
+
+  TestFleet remove(String node, String nodeWright, NodeEdit.Key... keys) {
+    return patch(node, nodeWright, new NodeEdit.Remove(new TreeSet<>(List.of(keys))));
+  }
+
+  TestFleet patch(String node, String nodeWright, NodeEdit edit) {
     return change(
         node,
-        view ->
-            withRecord(
-                view,
-                nodeWright,
-                withDrain(
-                    NodeRecord.NONE,
-                    view.record(nodeWright).cordonText(),
-                    NodeRecord.ABSENT,
-                    List.of())));
+        view -> withRecord(view, nodeWright, TestRecords.edited(view.record(nodeWright), edit)));
+  }
+
+  TestFleet losePolicyStatus(String policy) {
+    return maintenance(
+        Objects.requireNonNull(maintenance.get(policy)).withStatus(MaintenanceStatus.NONE));
   }
 
   /// An earlier list of the node still runs, from now on.
@@ -1362,112 +1396,6 @@ public final class TestFleet {
                 (event.regarding() instanceof Action.Subject.OfNode ? "Node: " : "NodeWright: ")
                     + event.note())
         .toList();
-  }
-
-  private static NodeRecord edited(NodeRecord r, NodeEdit edit) {
-    return switch (edit) {
-      case NodeEdit.PutRecords(var put, var remove) -> {
-        SortedMap<PackageRef, PackageRecord> entries =
-            new TreeMap<>(
-                r.state() instanceof NodeState.Known(var known) ? known : new TreeMap<>());
-        entries.putAll(put);
-        entries.keySet().removeAll(remove);
-        yield withState(r, new NodeState.Known(entries));
-      }
-      case NodeEdit.PutStatus(Status status) ->
-          new NodeRecord(
-              r.state(),
-              r.stateText(),
-              status.word(),
-              status.word(),
-              r.versionText(),
-              r.cordonText(),
-              r.drainStartText(),
-              r.drainBlockedText(),
-              r.rebootedText(),
-              r.drainBlocked());
-      case NodeEdit.PutVersion(String version) ->
-          new NodeRecord(
-              r.state(),
-              r.stateText(),
-              r.statusText(),
-              r.statusLabel(),
-              version,
-              r.cordonText(),
-              r.drainStartText(),
-              r.drainBlockedText(),
-              r.rebootedText(),
-              r.drainBlocked());
-      case NodeEdit.Remove(SortedSet<NodeEdit.Key> keys) -> removed(r, keys);
-      case NodeEdit.Cordon _ -> withDrain(r, "true", r.drainStartText(), r.drainBlocked());
-      case NodeEdit.ReleaseCordon _ ->
-          withDrain(r, NodeRecord.ABSENT, r.drainStartText(), r.drainBlocked());
-      case NodeEdit.PutDrainStart(Instant start) ->
-          withDrain(r, r.cordonText(), DrainStart.write(start), r.drainBlocked());
-      case NodeEdit.PutDrainBlocked(var blockers) ->
-          withDrain(r, r.cordonText(), r.drainStartText(), blockers);
-      case NodeEdit.PutRebooted(String resourceId) ->
-          new NodeRecord(
-              r.state(),
-              r.stateText(),
-              r.statusText(),
-              r.statusLabel(),
-              r.versionText(),
-              r.cordonText(),
-              r.drainStartText(),
-              r.drainBlockedText(),
-              resourceId,
-              r.drainBlocked());
-      case NodeEdit.UnmarkPersistentCordon _,
-          NodeEdit.PlacePersistentCordon _,
-          NodeEdit.PreventScaleDown _,
-          NodeEdit.AllowScaleDown _,
-          NodeEdit.RemoveTaints _ ->
-          r;
-    };
-  }
-
-  private static NodeRecord withDrain(
-      NodeRecord r, String cordon, String start, List<DrainBlocker> blockers) {
-    return new NodeRecord(
-        r.state(),
-        r.stateText(),
-        r.statusText(),
-        r.statusLabel(),
-        r.versionText(),
-        cordon,
-        start,
-        blockers.isEmpty() ? NodeRecord.ABSENT : blockers.toString(),
-        r.rebootedText(),
-        blockers);
-  }
-
-  private static NodeRecord removed(NodeRecord r, SortedSet<NodeEdit.Key> keys) {
-    return new NodeRecord(
-        keys.contains(NodeEdit.Key.STATE) ? NodeState.EMPTY : r.state(),
-        keys.contains(NodeEdit.Key.STATE) ? NodeRecord.ABSENT : r.stateText(),
-        keys.contains(NodeEdit.Key.STATUS) ? NodeRecord.ABSENT : r.statusText(),
-        keys.contains(NodeEdit.Key.STATUS_LABEL) ? NodeRecord.ABSENT : r.statusLabel(),
-        keys.contains(NodeEdit.Key.VERSION) ? NodeRecord.ABSENT : r.versionText(),
-        keys.contains(NodeEdit.Key.CORDON) ? NodeRecord.ABSENT : r.cordonText(),
-        keys.contains(NodeEdit.Key.DRAIN_START) ? NodeRecord.ABSENT : r.drainStartText(),
-        keys.contains(NodeEdit.Key.DRAIN_BLOCKED) ? NodeRecord.ABSENT : r.drainBlockedText(),
-        keys.contains(NodeEdit.Key.REBOOTED) ? NodeRecord.ABSENT : r.rebootedText(),
-        keys.contains(NodeEdit.Key.DRAIN_BLOCKED) ? List.of() : r.drainBlocked());
-  }
-
-  private static NodeRecord withState(NodeRecord r, NodeState state) {
-    return new NodeRecord(
-        state,
-        state.toString(),
-        r.statusText(),
-        r.statusLabel(),
-        r.versionText(),
-        r.cordonText(),
-        r.drainStartText(),
-        r.drainBlockedText(),
-        r.rebootedText(),
-        r.drainBlocked());
   }
 
   private NodeView withRecord(NodeView view, String nodeWright, NodeRecord record) {

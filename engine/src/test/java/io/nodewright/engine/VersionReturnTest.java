@@ -53,10 +53,9 @@ class VersionReturnTest {
               TestFleet fleet = done("1.0.0").edit("nw", nw("2.0.0")).settle();
               fleet.edit("nw", nw("1.0.0")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", ONE));
-              assertEquals("upgrade/in_progress", fleet.at("n1", "nw", TWO));
+              assertEquals("none", fleet.at("n1", "nw", TWO));
               fleet.runToTheEnd();
               assertEquals("config/complete", fleet.at("n1", "nw", ONE));
-              assertEquals("upgrade/in_progress", fleet.at("n1", "nw", TWO));
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
@@ -80,7 +79,7 @@ class VersionReturnTest {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("2.0.0")).settle();
               fleet.edit("nw", nw("1.0.0")).runToTheEnd();
               assertEquals("config/complete", fleet.at("n1", "nw", ONE));
-              assertEquals("apply/in_progress", fleet.at("n1", "nw", TWO));
+              assertEquals("none", fleet.at("n1", "nw", TWO));
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
@@ -93,23 +92,21 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L19 a lower version that was given up is a base for the upgrade",
+            "a lower version whose apply never succeeded is no base for an upgrade",
             () -> {
               TestFleet fleet = done("2.0.0").edit("nw", nw("1.0.0")).settle();
-              fleet.edit("nw", nw("2.0.0")).settle();
-              assertEquals("upgrade/in_progress", fleet.at("n1", "nw", TWO));
-              fleet.runToTheEnd();
-              assertEquals("none", fleet.at("n1", "nw", ONE));
+              assertEquals("apply", fleet.edit("nw", nw("2.0.0")).settle().running("n1", "p"));
+              assertEquals("none", fleet.runToTheEnd().at("n1", "nw", ONE));
             }),
         row(
             "LR4 records of an older operator, without numbers, make it start over, once",
             () -> {
               TestFleet fleet = done("1.0.0");
-              fleet.entry("n1", "nw", TWO, Stage.CONFIG, StageState.IN_PROGRESS).settle();
+              fleet.entry("n1", "nw", TWO, Stage.UPGRADE, StageState.IN_PROGRESS).settle();
               assertEquals("apply", fleet.running("n1", "p"));
               fleet.runToTheEnd();
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
-              assertEquals("config/in_progress", fleet.at("n1", "nw", TWO));
+              assertEquals("none", fleet.at("n1", "nw", TWO));
             }),
         row(
             "L18 a version that was being installed resumes at its stage with a fresh Job",
@@ -133,10 +130,9 @@ class VersionReturnTest {
               fleet.edit("nw", nw("1.0.0")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", ONE));
               fleet.edit("nw", nw("2.0.0")).settle();
-              assertEquals("upgrade/in_progress", fleet.at("n1", "nw", TWO));
-              assertEquals("upgrade", fleet.running("n1", "p"));
+              assertEquals("apply", fleet.running("n1", "p"));
               fleet.runToTheEnd();
-              assertEquals("none", fleet.at("n1", "nw", ONE), "the upgrade clears it");
+              assertEquals("none", fleet.at("n1", "nw", ONE));
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(

@@ -20,7 +20,7 @@ final class DowngradeRules implements NodeWrightRule {
           || !Version.lower(now.ref().version(), old.ref().version())) {
         continue;
       }
-      List<String> nodes = write.around().recorded().nodesWith(old.ref());
+      List<String> nodes = write.around().recorded().nodesWith(old.name());
       if (!old.uninstallApply()) {
         found.add(refusal("V24", old, now, "set uninstall.apply=true first"));
       } else if (!nodes.isEmpty()) {

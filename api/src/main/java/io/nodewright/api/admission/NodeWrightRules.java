@@ -55,15 +55,9 @@ public final class NodeWrightRules {
   /// @param stored the object before the write, with its status
   /// @param updated the object as it would be stored
   public static Review onUpdate(NodeWright stored, NodeWright updated, Surroundings around) {
-    NodeWrightWrite write = new NodeWrightWrite(stored, updated, around);
-    if (updated.getMetadata().getDeletionTimestamp() == null) {
-      return review(write);
-    }
-    List<Violation> violations =
-        write.keepsTheSpec() ? List.of() : new DeletionRule().violations(write);
-    return violations.isEmpty()
-        ? Review.ACCEPTED
-        : new Review(prefix(write), violations, List.of());
+    return updated.getMetadata().getDeletionTimestamp() == null
+        ? review(new NodeWrightWrite(stored, updated, around))
+        : Review.ACCEPTED;
   }
 
   private static String prefix(NodeWrightWrite write) {

@@ -9,6 +9,10 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +56,7 @@ public record RecordedPackages(SortedMap<String, OnNode> byNode) {
     byNode = Collections.unmodifiableSortedMap(new TreeMap<>(byNode));
   }
 
-  /// What the copies in `status.nodeState` say. Right as long as the status holds them all: of a
-  /// resource too large for that the nodes are read as well, by [#and(RecordedPackages)].
+  /// What the copies in `status.nodeState` say. They may be truncated, stale or lost.
   public static RecordedPackages inStatus(NodeWright stored) {
     NodeWrightStatus status = stored.getStatus();
     SortedMap<String, OnNode> byNode = new TreeMap<>();
@@ -74,6 +77,22 @@ public record RecordedPackages(SortedMap<String, OnNode> byNode) {
     SortedMap<String, OnNode> byNode = new TreeMap<>();
     states.forEach((node, state) -> byNode.put(node, read(state)));
     return new RecordedPackages(byNode);
+  }
+
+  /// What the selected nodes say, including the packages that a reset has left on their hosts.
+  public static RecordedPackages onNodes(NodeWrightView nodeWright, Collection<NodeView> nodes) {
+    Map<String, NodeState> states = new TreeMap<>();
+    for (NodeView node : nodes) {
+      if (nodeWright.spec().nodeSelector().matches(node.labels())) {
+        NodeRecord record = node.record(nodeWright.name());
+        SortedMap<PackageRef, PackageRecord> all = new TreeMap<>(record.managedEntries());
+        all.putAll(record.entries());
+        states.put(
+            node.name(),
+            record.state() instanceof NodeState.Known ? new NodeState.Known(all) : record.state());
+      }
+    }
+    return onNodes(states);
   }
 
   /// This and, of the nodes that it does not know, what `others` says.

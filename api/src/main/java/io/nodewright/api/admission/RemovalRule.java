@@ -12,7 +12,7 @@ final class RemovalRule implements NodeWrightRule {
   public List<Violation> violations(NodeWrightWrite write) {
     List<Violation> found = new ArrayList<>();
     for (PackageSpec old : write.packagesBefore().values()) {
-      List<String> nodes = write.around().recorded().nodesWith(old.ref());
+      List<String> nodes = write.around().recorded().nodesWith(old.name());
       if (old.uninstallEnabled()
           && !write.packagesAfter().containsKey(old.name())
           && !nodes.isEmpty()) {

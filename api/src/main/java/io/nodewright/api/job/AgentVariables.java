@@ -2,19 +2,40 @@ package io.nodewright.api.job;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.nodewright.api.Names;
+import io.nodewright.engine.action.InterruptJob;
+import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRef;
 import java.util.List;
 
 /// What the operator tells an agent about where it works.
 ///
-/// @param settings of the operator that writes
-/// @param key what the Job is for
-/// @param nodeWrightUid UID of the owner
-/// @param generation of the NodeWright
-/// @param nodeOrder the node's rollout position
+/// @param resourceId value of `SKYHOOK_RESOURCE_ID`
+/// @param copy tells the package's directories on the host apart
 record AgentVariables(
-    JobSettings settings, JobKey key, String nodeWrightUid, long generation, int nodeOrder) {
+    JobSettings settings, JobKey key, String resourceId, String copy, int nodeOrder) {
+
+  static AgentVariables of(JobSettings settings, StageJob stage) {
+    JobKey key = stage.key();
+    // A copy only adds files, so a key that a held edit removes would stay in its generation's.
+    String config = stage.heldConfig() ? "-" + stage.spec().checksum().hash() : "";
+    return new AgentVariables(
+        settings,
+        key,
+        Names.packageResourceId(
+            key.nodeWright(), stage.nodeWrightUid(), stage.generation(), key.ref()),
+        stage.nodeWrightUid() + "-" + stage.generation() + config,
+        stage.nodeOrder());
+  }
+
+  static AgentVariables of(JobSettings settings, InterruptJob job) {
+    return new AgentVariables(
+        settings,
+        job.key(),
+        job.resourceId(),
+        job.nodeWrightUid() + "-" + job.generation(),
+        job.nodeOrder());
+  }
 
   /// The five variables, in their order.
   List<EnvVar> all() {
@@ -22,23 +43,15 @@ record AgentVariables(
         variable(JobLayout.LOG_DIR, settings.agentLogRoot() + "/" + key.nodeWright()),
         variable(JobLayout.ROOT_DIR, settings.copyDirRoot() + "/" + key.nodeWright()),
         variable(JobLayout.COPY_RESOLV, "false"),
-        variable(
-            JobLayout.RESOURCE_ID,
-            Names.packageResourceId(key.nodeWright(), nodeWrightUid, generation, key.ref())),
+        variable(JobLayout.RESOURCE_ID, resourceId),
         variable(JobLayout.NODE_ORDER, Integer.toString(nodeOrder)));
   }
 
   /// Host directory of the package at this generation.
   String copyDir() {
     PackageRef ref = key.ref();
-    return "%s/%s/%s-%s-%s-%d"
-        .formatted(
-            settings.copyDirRoot(),
-            key.nodeWright(),
-            ref.name(),
-            ref.version(),
-            nodeWrightUid,
-            generation);
+    return "%s/%s/%s-%s-%s"
+        .formatted(settings.copyDirRoot(), key.nodeWright(), ref.name(), ref.version(), copy);
   }
 
   static EnvVar variable(String name, String value) {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.Patches;
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.snapshot.ConfigMapView;
 import java.util.List;
 import java.util.Map;
 
@@ -14,25 +15,34 @@ public final class ConfigMapPatches {
 
   /// A merge patch that marks the gate as open, of exactly the version that was seen.
   public static String openGate(Action.OpenConfigGate action) {
+    return annotate(action.seen(), Keys.CONFIG_GATE, Keys.CONFIG_GATE_OPEN);
+  }
+
+  /// A merge patch that stores the claim, of exactly the version that was seen.
+  public static String claim(Action.ClaimFirstNode action) {
+    return annotate(action.seen(), Keys.FIRST_NODE, FirstNodes.write(action.claim()));
+  }
+
+  private static String annotate(ConfigMapView seen, String key, String value) {
     return Patches.merge(
-        action.seen().uid(),
-        Map.of(
-            "resourceVersion",
-            action.seen().resourceVersion(),
-            "annotations",
-            Map.of(Keys.CONFIG_GATE, Keys.CONFIG_GATE_OPEN)),
+        seen.uid(),
+        Map.of("resourceVersion", seen.resourceVersion(), "annotations", Map.of(key, value)),
         Map.of());
   }
 
-  /// A JSON Patch that replaces a package's data and takes the mark of the gate off, of exactly the
-  /// version that was seen. Without the mark the API server answers 422.
+  /// A JSON Patch that replaces a package's data, of exactly the version that was seen. It also
+  /// removes the mark of [#openGate].
   public static String replace(Action.ReplaceConfigMap action) {
-    return Patches.replacing(
-        action.seen().uid(),
-        action.seen().resourceVersion(),
-        "/data",
-        action.spec().configMap(),
-        "/metadata/annotations/" + Keys.CONFIG_GATE.replace("/", "~1"));
+    ConfigMapView seen = action.seen();
+    Map<String, String> data = action.spec().configMap();
+    return seen.gateOpen()
+        ? Patches.replacing(
+            seen.uid(),
+            seen.resourceVersion(),
+            "/data",
+            data,
+            "/metadata/annotations/" + Keys.CONFIG_GATE.replace("/", "~1"))
+        : Patches.replacing(seen.uid(), seen.resourceVersion(), "/data", data);
   }
 
   /// A merge patch that makes `owner` the owner of a ConfigMap that has none, of exactly the

@@ -37,7 +37,8 @@ public final class ConfigMapViews {
             Owners.controller(meta).map(OwnerReference::getUid).orElse(""),
             meta.getDeletionTimestamp() != null,
             Keys.CONFIG_GATE_OPEN.equals(annotations.get(Keys.CONFIG_GATE)),
-            new TreeMap<>(Absent.map(stored.getData()))));
+            new TreeMap<>(Absent.map(stored.getData())),
+            FirstNodes.read(annotations.getOrDefault(Keys.FIRST_NODE, ""))));
   }
 
   /// A node-metadata ConfigMap; empty when it has not our label, or does not tell its node.

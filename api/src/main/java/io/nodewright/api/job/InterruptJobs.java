@@ -108,13 +108,7 @@ public final class InterruptJobs {
   }
 
   private Container agent(InterruptJob wanted) {
-    AgentVariables variables =
-        new AgentVariables(
-            settings,
-            wanted.key(),
-            wanted.nodeWrightUid(),
-            wanted.generation(),
-            wanted.nodeOrder());
+    AgentVariables variables = AgentVariables.of(settings, wanted);
     Map<String, Quantity> resources =
         Map.of("cpu", new Quantity("500m"), "memory", new Quantity(settings.interruptMemory()));
     return new ContainerBuilder()

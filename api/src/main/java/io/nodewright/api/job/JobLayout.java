@@ -29,6 +29,9 @@ public final class JobLayout {
   /// The only variable of the copy container.
   public static final String COPY_DIR = "SKYHOOK_DIR";
 
+  /// Makes any agent run the steps that it has marked as done. It follows the other variables.
+  static final String ALWAYS_RUN = "OVERLAY_ALWAYS_RUN_STEP";
+
   /// The init container of an interrupt Job.
   public static final String INTERRUPT_CONTAINER = InterruptEvidence.CONTAINER;
 

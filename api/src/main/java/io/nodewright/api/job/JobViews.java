@@ -16,7 +16,6 @@ import io.nodewright.engine.lifecycle.InterruptRun;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.JobPhase;
-import io.nodewright.engine.lifecycle.ResourceId;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -73,12 +72,12 @@ public final class JobViews {
         allowance(annotations.get(Keys.RESTART_ALLOWANCE)),
         annotations.containsKey(Keys.RESTART_LIMIT_EXCEEDED),
         told(annotations.get(Keys.TOLD)),
-        key.stage().isInterrupt() ? run(annotations, pod, key) : InterruptRun.NONE,
+        key.stage().isInterrupt() ? run(annotations, pod) : InterruptRun.NONE,
         List.of());
   }
 
   /// What runs, from the last argument of the only init container.
-  private static InterruptRun run(Map<String, String> annotations, PodSpec pod, JobKey key) {
+  private static InterruptRun run(Map<String, String> annotations, PodSpec pod) {
     List<String> arguments =
         Absent.list(pod.getInitContainers()).stream()
             .findFirst()
@@ -87,13 +86,16 @@ public final class JobViews {
     return new InterruptRun(
         InterruptArgument.read(arguments.isEmpty() ? null : arguments.getLast()),
         Absent.text(annotations.get(Keys.FAILURE_CAUSE)),
-        resourceId(annotations.get(Keys.RESOURCE_ID), key));
+        resourceId(pod));
   }
 
-  private static String resourceId(@Nullable String ofNodeWright, JobKey key) {
-    return ofNodeWright == null || ofNodeWright.isEmpty()
-        ? ""
-        : ResourceId.ofPackage(ofNodeWright, key.ref());
+  private static String resourceId(PodSpec pod) {
+    return Absent.list(pod.getInitContainers()).stream()
+        .flatMap(container -> Absent.list(container.getEnv()).stream())
+        .filter(variable -> JobLayout.RESOURCE_ID.equals(variable.getName()))
+        .map(variable -> Absent.text(variable.getValue()))
+        .findFirst()
+        .orElse("");
   }
 
   /// The identity from the annotation of the Job, else of its Pod template, else from the labels;

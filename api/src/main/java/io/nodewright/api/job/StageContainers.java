@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.lifecycle.JobTemplate;
@@ -109,12 +110,14 @@ final class StageContainers {
     List<EnvVar> all = new ArrayList<>();
     stage.spec().env().forEach(each -> all.add(JSON.readValue(each.definition(), EnvVar.class)));
     all.addAll(variables(stage).all());
+    if (stage.ignoreMarkers()) {
+      all.add(AgentVariables.variable(JobLayout.ALWAYS_RUN, Keys.TRUE));
+    }
     return all;
   }
 
   private AgentVariables variables(StageJob stage) {
-    return new AgentVariables(
-        settings, stage.key(), stage.nodeWrightUid(), stage.generation(), stage.nodeOrder());
+    return AgentVariables.of(settings, stage);
   }
 
   /// One mount a config file: a mounted directory would hide files that the image ships there.

@@ -4,7 +4,9 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.pod.DrainBlockers;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.drain.DrainBlocker;
+import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.Parsed;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,8 @@ final class CarriedKeys {
       case DRAIN_START -> Keys.drainStart(nodeWright);
       case DRAIN_BLOCKED -> Keys.drainBlocked(nodeWright);
       case REBOOTED -> Keys.rebooted(nodeWright);
+      case MANAGED -> Keys.managed(nodeWright);
+      case ROLLOUT -> Keys.rollout(nodeWright);
     };
   }
 
@@ -39,6 +43,8 @@ final class CarriedKeys {
     carried.put(NodeEdit.Key.DRAIN_START, record.drainStartText());
     carried.put(NodeEdit.Key.DRAIN_BLOCKED, record.drainBlockedText());
     carried.put(NodeEdit.Key.REBOOTED, record.rebootedText());
+    carried.put(NodeEdit.Key.MANAGED, record.managed().text());
+    carried.put(NodeEdit.Key.ROLLOUT, record.rollout().text());
     return carried;
   }
 
@@ -66,14 +72,11 @@ final class CarriedKeys {
   }
 
   NodeRecord record(Shared shared) {
-    String stateText = text(NodeEdit.Key.STATE);
-    Shared.Read read =
-        stateText.equals(NodeRecord.ABSENT)
-            ? new Shared.Read(stateText, NodeRecord.NONE.state())
-            : shared.state(stateText);
+    Parsed<NodeState> state = state(NodeEdit.Key.STATE, shared);
+    String rollout = text(NodeEdit.Key.ROLLOUT);
     return new NodeRecord(
-        read.state(),
-        read.text(),
+        state.value(),
+        state.text(),
         text(NodeEdit.Key.STATUS),
         text(NodeEdit.Key.STATUS_LABEL),
         text(NodeEdit.Key.VERSION),
@@ -81,6 +84,16 @@ final class CarriedKeys {
         text(NodeEdit.Key.DRAIN_START),
         text(NodeEdit.Key.DRAIN_BLOCKED),
         text(NodeEdit.Key.REBOOTED),
-        blockers());
+        blockers(),
+        state(NodeEdit.Key.MANAGED, shared),
+        rollout.equals(NodeRecord.ABSENT)
+            ? NodeRecord.NONE.rollout()
+            : new Parsed<>(rollout, RolloutRecords.read(rollout)));
+  }
+
+  private Parsed<NodeState> state(NodeEdit.Key key, Shared shared) {
+    return text(key).equals(NodeRecord.ABSENT)
+        ? NodeRecord.NONE.managed()
+        : shared.state(text(key));
   }
 }

@@ -1,12 +1,16 @@
 package io.nodewright.api.node;
 
 import io.nodewright.api.node.NodeStateReader.Malformed;
+import io.nodewright.engine.lifecycle.InstalledVersion;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PendingWork;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
@@ -19,6 +23,13 @@ final class MemberReader {
 
   /// Member of our own: identifies the configMap that the node ran.
   static final String CONFIG_DIGEST = "configDigest";
+
+  // The members of [PendingWork].
+  static final String CHANGED_KEYS = "changedKeys";
+  static final String INTERRUPT_ID = "interruptID";
+  static final String INSTALLED_VERSION = "installedVersion";
+  static final String INSTALLED_IMAGE = "installedImage";
+  static final String INSTALLED_SHA = "installedSHA";
 
   private final String text;
   private final String key;
@@ -33,6 +44,11 @@ final class MemberReader {
   private boolean interruptPending;
   private int sequence;
   private String configDigest = "";
+  private String changedKeys = "";
+  private String interruptId = "";
+  private String installedVersion = "";
+  private String installedImage = "";
+  private String installedSha = "";
 
   /// @param text the whole annotation, of which unknown members are cut out as they are
   /// @param key the member's key
@@ -67,7 +83,12 @@ final class MemberReader {
           "state",
           "restarts",
           "interruptPending",
-          CONFIG_DIGEST ->
+          CONFIG_DIGEST,
+          CHANGED_KEYS,
+          INTERRUPT_ID,
+          INSTALLED_VERSION,
+          INSTALLED_IMAGE,
+          INSTALLED_SHA ->
           true;
       default -> false;
     };
@@ -85,6 +106,11 @@ final class MemberReader {
       case "interruptPending" -> interruptPending = flag(json);
       case SEQUENCE -> sequence(json);
       case CONFIG_DIGEST -> configDigest = string(json, field);
+      case CHANGED_KEYS -> changedKeys = string(json, field);
+      case INTERRUPT_ID -> interruptId = string(json, field);
+      case INSTALLED_VERSION -> installedVersion = string(json, field).strip();
+      case INSTALLED_IMAGE -> installedImage = string(json, field);
+      case INSTALLED_SHA -> installedSha = string(json, field);
       default -> unknown.put(field, raw(json));
     }
   }
@@ -108,10 +134,18 @@ final class MemberReader {
           interruptPending,
           sequence,
           unknown,
-          configDigest);
+          configDigest,
+          pending());
     } catch (IllegalArgumentException e) {
       throw malformed(String.valueOf(e.getMessage()));
     }
+  }
+
+  private PendingWork pending() {
+    return new PendingWork(
+        new TreeSet<>(changedKeys.isEmpty() ? List.of() : List.of(changedKeys.split(",", -1))),
+        interruptId,
+        new InstalledVersion(installedVersion, installedImage, installedSha));
   }
 
   private void require(String field, String value) {

@@ -10,6 +10,7 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.RolloutRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +45,17 @@ public final class NodePatches {
   ///   one from which somebody took it, and what they took away is not written back
   public static Optional<JsonPatch> ofUnannotated(PatchNode action) {
     return CarriedKeys.of(action.seen().record(action.nodeWright())).annotated()
+            || !action.seen().marks().unverified().isEmpty()
         ? Optional.empty()
         : Optional.of(patch(action, true));
+  }
+
+  /// The patch that sets only the node's `unverified` annotation.
+  public static JsonPatch unverified(NodeView seen, List<String> policies) {
+    List<PatchOperation> operations = new ArrayList<>();
+    operations.add(new PatchOperation.Test(JsonPatch.pointer("metadata", "uid"), seen.uid()));
+    unverified(seen, policies, false, operations, operations);
+    return new JsonPatch(operations);
   }
 
   private static JsonPatch patch(PatchNode action, boolean unannotated) {
@@ -133,7 +143,11 @@ public final class NodePatches {
                 Keys.TRUE));
       }
       case NodeEdit.RemoveTaints(var taints) -> TaintPatches.remove(taints, seen, tests, changes);
+      case NodeEdit.PutUnverified(var policies) ->
+          unverified(seen, policies, unannotated, tests, changes);
       case NodeEdit.PutRebooted _,
+          NodeEdit.PutManaged _,
+          NodeEdit.PutRollout _,
           NodeEdit.PutRecords _,
           NodeEdit.PutStatus _,
           NodeEdit.PutVersion _,
@@ -141,6 +155,24 @@ public final class NodePatches {
           NodeEdit.PutDrainBlocked _,
           NodeEdit.Remove _ -> {}
     }
+  }
+
+  private static void unverified(
+      NodeView seen,
+      List<String> policies,
+      boolean unannotated,
+      List<PatchOperation> tests,
+      List<PatchOperation> changes) {
+    String path = JsonPatch.pointer("metadata", ANNOTATIONS, Keys.UNVERIFIED);
+    String old = joined(seen.marks().unverified());
+    if (!unannotated) {
+      tests.add(test(path, old));
+    }
+    changes.add(change(path, old, joined(policies)));
+  }
+
+  private static String joined(List<String> names) {
+    return names.isEmpty() ? NodeRecord.ABSENT : String.join(",", names);
   }
 
   private static void cordon(
@@ -193,7 +225,16 @@ public final class NodePatches {
       case NodeEdit.PutDrainBlocked(var blockers) ->
           after.put(NodeEdit.Key.DRAIN_BLOCKED, DrainBlockers.write(blockers));
       case NodeEdit.PutRebooted(String resourceId) -> after.put(NodeEdit.Key.REBOOTED, resourceId);
-      case NodeEdit.UnmarkPersistentCordon _,
+      case NodeEdit.PutManaged(var state) ->
+          after.put(NodeEdit.Key.MANAGED, NodeStates.write(state));
+      case NodeEdit.PutRollout(var rollout) ->
+          after.put(
+              NodeEdit.Key.ROLLOUT,
+              rollout.equals(RolloutRecord.NONE)
+                  ? NodeRecord.ABSENT
+                  : RolloutRecords.write(rollout));
+      case NodeEdit.PutUnverified _,
+          NodeEdit.UnmarkPersistentCordon _,
           NodeEdit.PlacePersistentCordon _,
           NodeEdit.PreventScaleDown _,
           NodeEdit.AllowScaleDown _,

@@ -3,6 +3,7 @@ package io.nodewright.api.node;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PendingWork;
 import java.io.StringWriter;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -24,7 +25,7 @@ public final class NodeStates {
   }
 
   /// Writes a record so that equal records are equal texts: members by key, fields in upstream's
-  /// order, then our own `sequence`, then what something newer wrote, no white space.
+  /// order, then our own, then what something newer wrote, no white space.
   public static String write(NodeState.Known state) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
@@ -45,9 +46,7 @@ public final class NodeStates {
     json.writeStringProperty("name", each.ref().name());
     json.writeStringProperty("version", each.ref().version());
     json.writeStringProperty("image", each.image());
-    if (!each.containerSha().isEmpty()) {
-      json.writeStringProperty("containerSHA", each.containerSha());
-    }
+    writeIfSet(json, "containerSHA", each.containerSha());
     json.writeStringProperty("stage", each.stage().word());
     json.writeStringProperty("state", each.state().word());
     if (each.restarts() != 0) {
@@ -59,9 +58,13 @@ public final class NodeStates {
     if (each.sequence() != 0) {
       json.writeNumberProperty(MemberReader.SEQUENCE, each.sequence());
     }
-    if (!each.configDigest().isEmpty()) {
-      json.writeStringProperty(MemberReader.CONFIG_DIGEST, each.configDigest());
-    }
+    PendingWork pending = each.pending();
+    writeIfSet(json, MemberReader.CONFIG_DIGEST, each.configDigest());
+    writeIfSet(json, MemberReader.CHANGED_KEYS, String.join(",", pending.changedKeys()));
+    writeIfSet(json, MemberReader.INTERRUPT_ID, pending.interruptId());
+    writeIfSet(json, MemberReader.INSTALLED_VERSION, pending.replaces().version());
+    writeIfSet(json, MemberReader.INSTALLED_IMAGE, pending.replaces().image());
+    writeIfSet(json, MemberReader.INSTALLED_SHA, pending.replaces().containerSha());
     each.unknownMembers()
         .forEach(
             (name, raw) -> {
@@ -69,5 +72,11 @@ public final class NodeStates {
               json.writeRawValue(raw);
             });
     json.writeEndObject();
+  }
+
+  private static void writeIfSet(JsonGenerator json, String name, String value) {
+    if (!value.isEmpty()) {
+      json.writeStringProperty(name, value);
+    }
   }
 }

@@ -32,13 +32,24 @@ public final class NodeViews {
   /// The keys of a NodeWright among annotations; each is told by the text before the name.
   private static final Map<String, NodeEdit.Key> ANNOTATIONS =
       Map.of(
-          CarriedKeys.name(NodeEdit.Key.STATE, ""), NodeEdit.Key.STATE,
-          CarriedKeys.name(NodeEdit.Key.STATUS, ""), NodeEdit.Key.STATUS,
-          CarriedKeys.name(NodeEdit.Key.VERSION, ""), NodeEdit.Key.VERSION,
-          CarriedKeys.name(NodeEdit.Key.CORDON, ""), NodeEdit.Key.CORDON,
-          CarriedKeys.name(NodeEdit.Key.DRAIN_START, ""), NodeEdit.Key.DRAIN_START,
-          CarriedKeys.name(NodeEdit.Key.DRAIN_BLOCKED, ""), NodeEdit.Key.DRAIN_BLOCKED,
-          CarriedKeys.name(NodeEdit.Key.REBOOTED, ""), NodeEdit.Key.REBOOTED);
+          CarriedKeys.name(NodeEdit.Key.STATE, ""),
+          NodeEdit.Key.STATE,
+          CarriedKeys.name(NodeEdit.Key.STATUS, ""),
+          NodeEdit.Key.STATUS,
+          CarriedKeys.name(NodeEdit.Key.VERSION, ""),
+          NodeEdit.Key.VERSION,
+          CarriedKeys.name(NodeEdit.Key.CORDON, ""),
+          NodeEdit.Key.CORDON,
+          CarriedKeys.name(NodeEdit.Key.DRAIN_START, ""),
+          NodeEdit.Key.DRAIN_START,
+          CarriedKeys.name(NodeEdit.Key.DRAIN_BLOCKED, ""),
+          NodeEdit.Key.DRAIN_BLOCKED,
+          CarriedKeys.name(NodeEdit.Key.REBOOTED, ""),
+          NodeEdit.Key.REBOOTED,
+          CarriedKeys.name(NodeEdit.Key.MANAGED, ""),
+          NodeEdit.Key.MANAGED,
+          CarriedKeys.name(NodeEdit.Key.ROLLOUT, ""),
+          NodeEdit.Key.ROLLOUT);
 
   private final Shared shared = new Shared();
 
@@ -74,7 +85,10 @@ public final class NodeViews {
         new NodeMarks(
             CordonClaims.of(meta),
             annotations.containsKey(Keys.OWN_TAINT),
-            ScaleDownGuards.read(annotations));
+            ScaleDownGuards.read(annotations),
+            annotations.containsKey(Keys.UNVERIFIED)
+                ? List.of(annotations.get(Keys.UNVERIFIED).split(",", -1))
+                : List.of());
     return marks.equals(NodeMarks.NONE) ? NodeMarks.NONE : marks;
   }
 
@@ -107,7 +121,11 @@ public final class NodeViews {
               int underscore = key.startsWith(Keys.PREFIX) ? key.indexOf('_') + 1 : 0;
               NodeEdit.Key kind = ANNOTATIONS.get(key.substring(0, underscore));
               if (kind != null && underscore < key.length()) {
-                boolean unlike = kind == NodeEdit.Key.STATE || kind == NodeEdit.Key.DRAIN_START;
+                boolean unlike =
+                    kind == NodeEdit.Key.STATE
+                        || kind == NodeEdit.Key.MANAGED
+                        || kind == NodeEdit.Key.ROLLOUT
+                        || kind == NodeEdit.Key.DRAIN_START;
                 carriedOf(carried, key.substring(underscore))
                     .put(kind, unlike ? text : shared.text(text));
               }

@@ -2,6 +2,7 @@ package io.nodewright.api.node;
 
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.snapshot.Parsed;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,10 +18,7 @@ final class Shared {
 
   private final Map<String, String> texts = new ConcurrentHashMap<>();
   private final Map<String, Instant> times = new ConcurrentHashMap<>();
-  private final Map<String, Read> states = new ConcurrentHashMap<>();
-
-  /// A record together with the one copy of its text.
-  record Read(String text, NodeState state) {}
+  private final Map<String, Parsed<NodeState>> states = new ConcurrentHashMap<>();
 
   /// The one copy of that text.
   String text(String text) {
@@ -46,12 +44,12 @@ final class Shared {
   }
 
   /// The record that the text holds.
-  Read state(String text) {
-    Read known = states.get(text);
+  Parsed<NodeState> state(String text) {
+    Parsed<NodeState> known = states.get(text);
     if (known != null) {
       return known;
     }
-    Read read = new Read(text, NodeStates.read(text));
+    Parsed<NodeState> read = new Parsed<>(text, NodeStates.read(text));
     if (text.length() <= LONGEST_STATE) {
       if (states.size() >= MOST_STATES) {
         states.clear();

@@ -28,7 +28,8 @@ public record NodeWrightStatus(
         @Nullable Map<String, String> nodePriority,
     @JsonPropertyDescription("How many nodes have left nodePriority since ordering last restarted.")
         @Nullable Integer nodeOrderOffset,
-    @JsonPropertyDescription("SKYHOOK_NODE_ORDER of each admitted node.")
+    @JsonPropertyDescription(
+            "SKYHOOK_NODE_ORDER of each admitted node; provisional until its first Job starts.")
         @Nullable Map<String, Integer> nodeOrder,
     @JsonPropertyDescription("Last observed boot ID of each node.")
         @Nullable Map<String, String> nodeBootIds,

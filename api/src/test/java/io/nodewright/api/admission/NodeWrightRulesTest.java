@@ -103,11 +103,11 @@ class NodeWrightRulesTest {
         arguments(
             "V23 it may go once its entry is gone", at("1.0.0", APPLIED), "", "bar|1.0.0", ""),
         arguments(
-            "V23 an entry of another version does not hold it",
+            "nor while a node has another version",
             at("2.0.0", ENABLED),
             "",
             "foo|1.0.0",
-            ""),
+            "V23 spec.packages.foo " + NOT_GONE),
         arguments(
             "V23 one with uninstall disabled may go at any time",
             at("1.0.0", "uninstall: {enabled: false}"),
@@ -216,21 +216,10 @@ class NodeWrightRulesTest {
   }
 
   @Test
-  void aVersionCannotChangeWhileADeletionMustUninstallIt() {
-    NodeWright installed = nodeWright(at("1.0.0", ENABLED), "foo|1.0.0");
-
-    for (String version : List.of("0.9.0", "2.0.0")) {
-      assertEquals(
-          List.of("VersionChangedDuringDeletion"),
-          duringDeletion(installed, at(version, ENABLED)).violations().stream()
-              .map(Violation::rule)
-              .toList());
-    }
-    assertEquals(Review.ACCEPTED, duringDeletion(installed, at("1.0.0", ENABLED)));
-    assertEquals(Review.ACCEPTED, duringDeletion(installed, "foo: {version: 2.0.0}"));
+  void theVersionMayChangeDuringDeletion() {
     assertEquals(
         Review.ACCEPTED,
-        duringDeletion(nodeWright(at("2.0.0", ENABLED), "foo|1.0.0"), at("1.0.0", ENABLED)));
+        duringDeletion(nodeWright(at("1.0.0", ENABLED), "foo|1.0.0"), at("2.0.0", ENABLED)));
   }
 
   private static Review duringDeletion(NodeWright stored, String packages) {

@@ -2,6 +2,7 @@ package io.nodewright.api.job;
 
 import static io.nodewright.api.job.StageFixture.aStage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.rollout.Toleration;
@@ -243,5 +245,41 @@ class StageJobsTest {
 
   private static PodSpec pod(Job job) {
     return job.getSpec().getTemplate().getSpec();
+  }
+
+  private static Job build(boolean heldConfig, boolean ignoreMarkers) {
+    StageJob plain = aStage().stage();
+    return new StageJobs(aStage().settings())
+        .build(
+            new StageJob(
+                plain.key(),
+                plain.nodeWrightUid(),
+                plain.generation(),
+                plain.spec(),
+                0,
+                plain.timeout(),
+                3,
+                List.of(),
+                plain.configKeys(),
+                heldConfig,
+                ignoreMarkers));
+  }
+
+  @Test
+  void heldConfigIsCopiedToADirectoryOfItsOwn() {
+    assertNotEquals(
+        pod(build(false, false)).getInitContainers().get(1).getArgs(),
+        pod(build(true, false)).getInitContainers().get(1).getArgs());
+  }
+
+  @Test
+  void ignoringMarkersDoesNotMakeAJobOutdated() {
+    Job job = build(false, true);
+    assertEquals(
+        "OVERLAY_ALWAYS_RUN_STEP",
+        pod(job).getInitContainers().get(1).getEnv().getLast().getName());
+    assertEquals(
+        JobViews.of(build(false, false)).orElseThrow().template(),
+        JobViews.of(job).orElseThrow().template());
   }
 }

@@ -2,7 +2,9 @@ package io.nodewright.cli.cluster;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
+import io.nodewright.api.node.RolloutRecords;
 import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.snapshot.RolloutRecord;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -40,6 +42,11 @@ public record SeenNode(
   public NodeState state(String nodeWright) {
     String text = annotations.get(Keys.nodeState(nodeWright));
     return text == null ? NodeState.EMPTY : NodeStates.read(text);
+  }
+
+  /// Its part in that NodeWright's rollout.
+  public RolloutRecord rollout(String nodeWright) {
+    return RolloutRecords.read(annotations.getOrDefault(Keys.rollout(nodeWright), "{}"));
   }
 
   /// The NodeWrights of which it has a state map.

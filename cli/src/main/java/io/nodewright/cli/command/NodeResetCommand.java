@@ -3,6 +3,7 @@ package io.nodewright.cli.command;
 import io.nodewright.cli.cluster.NodeWrights;
 import io.nodewright.cli.cluster.NodeWrights.Look;
 import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.edit.OrderEdit;
 import io.nodewright.cli.edit.Report;
 import io.nodewright.cli.edit.Reset;
 import io.nodewright.cli.nodes.NodePatterns;
@@ -65,7 +66,7 @@ final class NodeResetCommand implements Callable<Integer> {
       session.confirm(confirm.given());
     }
     Report report = new Report();
-    resets.run(targets, report);
+    resets.run(targets, OrderEdit.keeping(name, reset), report);
     session.conclude(report, "node reset", name);
     return 0;
   }

@@ -2,9 +2,9 @@ package io.nodewright.cli.command;
 
 import io.nodewright.cli.cluster.NodeWrights.Look;
 import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.edit.NodeChange;
 import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.edit.Report;
-import io.nodewright.cli.edit.Reset;
 import io.nodewright.cli.edit.UninstallGuard;
 import java.util.List;
 
@@ -40,10 +40,9 @@ final class NodeResets {
   }
 
   /// Resets them.
-  void run(List<SeenNode> targets, Report report) {
+  void run(List<SeenNode> targets, NodeChange reset, Report report) {
     NodeWriter.Told telling = session.telling();
-    new NodeWriter(session.nodes(), telling, true)
-        .run(targets, guard.around(new Reset(nodeWright, look)), report);
+    new NodeWriter(session.nodes(), telling, true).run(targets, guard.around(reset), report);
     if (!session.dryRun() && !targets.isEmpty()) {
       telling.result(report.summary());
     }

@@ -9,6 +9,7 @@ import io.nodewright.cli.edit.EntryRemoval;
 import io.nodewright.cli.edit.EntryRerun;
 import io.nodewright.cli.edit.NodeChange;
 import io.nodewright.cli.edit.NodeWriter;
+import io.nodewright.cli.edit.OrderEdit;
 import io.nodewright.cli.edit.Report;
 import io.nodewright.cli.edit.Step;
 import io.nodewright.cli.edit.UninstallGuard;
@@ -136,7 +137,7 @@ final class RerunCommand implements Callable<Integer> {
       case Look.Found(var view) -> {
         PackageSpec spec = view.spec().packages().get(packageName);
         if (stage == null) {
-          yield new EntryRemoval(name, packageName, "");
+          yield OrderEdit.keeping(name, new EntryRemoval(name, packageName, ""));
         }
         if (spec == null) {
           throw Words.notInSpec(packageName, "", name);

@@ -7,16 +7,20 @@ import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.Told;
 import io.nodewright.cli.edit.BatchReset;
 import io.nodewright.cli.edit.EntryRemoval;
+import io.nodewright.cli.edit.NodeChange;
 import io.nodewright.cli.edit.NodeWriter;
+import io.nodewright.cli.edit.OrderEdit;
 import io.nodewright.cli.edit.Report;
 import io.nodewright.cli.edit.Reset;
 import io.nodewright.cli.edit.UninstallGuard;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,8 +80,9 @@ final class ResetCommand implements Callable<Integer> {
   private void resetPackage(String name, PackageArgument wanted, Report report) {
     Look look = session.nodeWrights().look(name);
     session.gate("reset --package", Session.STATE_MAP, stamped(look));
+    Collection<SeenNode> nodes = session.nodes().list().byName().values();
     List<SeenNode> holders =
-        session.nodes().list().byName().values().stream()
+        nodes.stream()
             .filter(node -> node.remembers(name))
             .filter(node -> wanted.concerns(node.state(name)))
             .toList();
@@ -103,7 +108,14 @@ final class ResetCommand implements Callable<Integer> {
     NodeWriter.Told telling = session.telling();
     new NodeWriter(session.nodes(), telling, true)
         .run(
-            holders, guard.around(new EntryRemoval(name, wanted.name(), wanted.version())), report);
+            holders,
+            guard.around(
+                withOrder(
+                    name,
+                    new EntryRemoval(name, wanted.name(), wanted.version()),
+                    nodes,
+                    wanted.name()::equals)),
+            report);
     if (!session.dryRun()) {
       telling.result(report.summary());
     }
@@ -113,8 +125,8 @@ final class ResetCommand implements Callable<Integer> {
     Look look = session.nodeWrights().look(name);
     NodeResets resets = new NodeResets(session, name, look, abandon.given());
     Reset reset = new Reset(name, look);
-    List<SeenNode> targets =
-        session.nodes().list().byName().values().stream().filter(reset::concerns).toList();
+    Collection<SeenNode> nodes = session.nodes().list().byName().values();
+    List<SeenNode> targets = nodes.stream().filter(reset::concerns).toList();
     List<String> warnings = resets.check(targets);
     Optional<BatchReset> batches = batches(name, look);
     if (targets.isEmpty() && batches.isEmpty()) {
@@ -129,10 +141,17 @@ final class ResetCommand implements Callable<Integer> {
       session.preview(preview(name, targets, batches.isPresent()));
       session.confirm(confirm.given());
     }
-    resets.run(targets, report);
+    resets.run(targets, withOrder(name, reset, nodes, _ -> true), report);
     if (batches.isPresent()) {
       resetBatches(name, batches.get(), report);
     }
+  }
+
+  private NodeChange withOrder(
+      String name, NodeChange reset, Collection<SeenNode> nodes, Predicate<String> packages) {
+    return skipBatchReset
+        ? OrderEdit.keeping(name, reset)
+        : OrderEdit.restarting(name, reset, nodes, packages);
   }
 
   private static List<String> preview(String name, List<SeenNode> targets, boolean batches) {

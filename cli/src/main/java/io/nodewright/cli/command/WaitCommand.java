@@ -3,6 +3,7 @@ package io.nodewright.cli.command;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.Durations;
 import io.nodewright.cli.cluster.ApiFailure;
+import io.nodewright.cli.cluster.SeenNode;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -86,7 +88,7 @@ final class WaitCommand implements Callable<Integer> {
     String said = "";
     while (true) {
       NodeWrightView now = session.nodeWrights().get(name);
-      if (holds(now, status)) {
+      if (holds(now, status) && (status != Status.COMPLETE || nodesAgree(now))) {
         session.console().result("NodeWright \"%s\": %s".formatted(name, status.word()));
         return 0;
       }
@@ -128,7 +130,7 @@ final class WaitCommand implements Callable<Integer> {
       boolean stale =
           condition.type().equals("Ready")
               && condition.observedGeneration() < nodeWright.generation();
-      // Nodes stay complete with the old config until the new one is delivered.
+      // Earlier operators report nodes as complete while an edit is held.
       boolean pending = status == Status.COMPLETE && condition.type().equals("ConfigPending");
       if (stale || pending) {
         return false;
@@ -140,6 +142,24 @@ final class WaitCommand implements Callable<Integer> {
     boolean current =
         status != Status.COMPLETE || published.observedGeneration() >= nodeWright.generation();
     return published.status() == status && current;
+  }
+
+  /// A reset or rerun changes no generation, so the status can still describe the time before it.
+  private boolean nodesAgree(NodeWrightView nodeWright) {
+    try {
+      Stream<SeenNode> chosen =
+          nodes.isEmpty()
+              ? session.nodes().list().byName().values().stream()
+              : nodes.stream().flatMap(name -> session.nodes().find(name).stream());
+      return chosen
+          .filter(node -> nodeWright.spec().nodeSelector().matches(node.labels()))
+          .filter(node -> node.labels().getOrDefault("kubernetes.io/os", "linux").equals("linux"))
+          .allMatch(
+              node -> PublishedNodeStatus.complete(nodeWright, node.state(nodeWright.name())));
+    } catch (ApiFailure e) {
+      session.console().detail(e.line()); // waiting does not require permission to read nodes
+      return true;
+    }
   }
 
   private boolean hasStatus(NodeWrightView nodeWright, String node, Status wanted) {

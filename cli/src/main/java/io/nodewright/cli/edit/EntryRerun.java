@@ -1,14 +1,17 @@
 package io.nodewright.cli.edit;
 
 import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -29,7 +32,8 @@ public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) imple
   }
 
   private Step step(SeenNode node, NodeState.Known known) {
-    SortedMap<PackageRef, PackageRecord> all = EntryRemoval.of(known.entries(), spec.name());
+    SortedMap<PackageRef, PackageRecord> all =
+        CurrentRecords.of(EntryRemoval.of(known.entries(), spec.name()), Map.of(spec.name(), spec));
     for (PackageRecord entry : all.values()) {
       if (entry.inUninstallCycle()) {
         return new Step.Refuse(
@@ -37,6 +41,7 @@ public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) imple
                 .formatted(node.name(), spec.name(), entry.stage().word()));
       }
     }
+
     PackageRecord old = all.get(spec.ref());
     if (old == null) {
       return Step.skipped(
@@ -47,6 +52,14 @@ public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) imple
                   + all.keySet().stream()
                       .map(PackageRef::version)
                       .collect(Collectors.joining(", ")));
+    }
+    Stage due = due(old);
+    if (stage.after(due)) {
+      return new Step.Skip(
+          "has not finished stage " + due.word(),
+          "node \"%s\": %s has not finished stage %s; skipped. To skip a stage, use update-state"
+              .formatted(node.name(), spec.name(), due.word()),
+          true);
     }
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(known.entries());
     entries.put(spec.ref(), again(old));
@@ -59,17 +72,22 @@ public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) imple
         List.of());
   }
 
+  /// The latest stage that a rerun can start at without dropping work.
+  private Stage due(PackageRecord entry) {
+    if (entry.state() != StageState.COMPLETE) {
+      return entry.stage();
+    }
+    if (entry.stage().before(Stage.CONFIG)) {
+      return Stage.CONFIG;
+    }
+    return entry.stage() == Stage.CONFIG && PackageProgress.owesInterrupt(spec, entry, List.of())
+        ? Stage.INTERRUPT
+        : Stage.POST_INTERRUPT;
+  }
+
   private PackageRecord again(PackageRecord old) {
-    return new PackageRecord(
-        old.ref(),
-        old.image(),
-        old.containerSha(),
-        stage,
-        StageState.IN_PROGRESS,
-        0,
-        spec.interrupt() instanceof Interrupt.Of && stage != Stage.POST_INTERRUPT,
-        old.sequence(),
-        old.unknownMembers(),
-        old.configDigest());
+    return old.movedTo(stage, spec)
+        .withInterruptPending(
+            spec.interrupt() instanceof Interrupt.Of && stage != Stage.POST_INTERRUPT);
   }
 }

@@ -6,6 +6,7 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.PendingWork;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.rollout.LabelSelector;
@@ -57,7 +58,9 @@ public record EntryUpdate(
             old.restarts(),
             old.interruptPending(),
             old.sequence(),
-            old.unknownMembers());
+            old.unknownMembers(),
+            old.configDigest(),
+            stage == Stage.POST_INTERRUPT ? PendingWork.NONE : old.pending().withInterruptId(""));
     return change(node, known, next, at(old.stage(), old.state()) + " -> " + at(stage, state));
   }
 
@@ -88,7 +91,14 @@ public record EntryUpdate(
 
   private Step change(SeenNode node, NodeState.Known known, PackageRecord next, String how) {
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(known.entries());
-    entries.put(spec.ref(), next);
+    // What the user states is the package's current record, whatever ran last.
+    int latest =
+        EntryRemoval.of(known.entries(), spec.name()).values().stream()
+            .filter(other -> !other.ref().equals(spec.ref()))
+            .mapToInt(PackageRecord::sequence)
+            .max()
+            .orElse(-1);
+    entries.put(spec.ref(), next.inSequence(Math.max(next.sequence(), latest + 1)));
     String line = "node \"%s\": %s %s".formatted(node.name(), shown(), how);
     return new Step.Change(RecordPatches.store(nodeWright, entries), line, line, List.of());
   }

@@ -17,12 +17,16 @@ final class RecordPatches {
   /// Stores these entries; with none the whole annotation goes.
   static ObjectNode store(String nodeWright, SortedMap<PackageRef, PackageRecord> entries) {
     ObjectNode patch = Documents.object();
-    ObjectNode annotations = patch.putObject("metadata").putObject("annotations");
+    ObjectNode annotations = annotations(patch);
     if (entries.isEmpty()) {
       annotations.putNull(Keys.nodeState(nodeWright));
     } else {
       annotations.put(Keys.nodeState(nodeWright), NodeStates.write(new NodeState.Known(entries)));
     }
     return patch;
+  }
+
+  static ObjectNode annotations(ObjectNode patch) {
+    return patch.withObjectProperty("metadata").withObjectProperty("annotations");
   }
 }

@@ -13,6 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Reset implements NodeChange {
 
   private static final String CORDON = Keys.cordon("");
+  private static final String EMPTY = "{}";
+
   private final String nodeWright;
   private final Look look;
   private final List<String> annotations;
@@ -35,7 +37,9 @@ public final class Reset implements NodeChange {
   public boolean concerns(SeenNode node) {
     return annotations.stream().anyMatch(node.annotations()::containsKey)
         || node.labels().containsKey(Keys.status(nodeWright))
-        || releases(node);
+        || releases(node)
+        || (look instanceof Look.Gone
+            && !node.annotations().getOrDefault(Keys.managed(nodeWright), EMPTY).equals(EMPTY));
   }
 
   @Override
@@ -47,6 +51,13 @@ public final class Reset implements NodeChange {
     ObjectNode metadata = patch.putObject("metadata");
     ObjectNode nulls = metadata.putObject("annotations");
     annotations.stream().filter(node.annotations()::containsKey).forEach(nulls::putNull);
+    // Without any annotation the node would look new, and be tainted and drained at once.
+    if (look instanceof Look.Gone || !node.annotations().containsKey(Keys.managed(nodeWright))) {
+      nulls.put(Keys.managed(nodeWright), EMPTY);
+    }
+    if (look instanceof Look.Gone) {
+      nulls.putNull(Keys.rollout(nodeWright));
+    }
     if (node.labels().containsKey(Keys.status(nodeWright))) {
       metadata.putObject("labels").putNull(Keys.status(nodeWright));
     }

@@ -1,10 +1,16 @@
 package io.nodewright.cli.edit;
 
+import io.nodewright.api.Keys;
+import io.nodewright.api.node.NodeStates;
 import io.nodewright.cli.cluster.NodeWrights.Look;
 import io.nodewright.cli.cluster.SeenNode;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -68,7 +74,7 @@ public final class UninstallGuard {
     return node -> {
       List<PackageRecord> entries = abandon ? List.of() : underWay(node);
       if (entries.isEmpty()) {
-        return change.step(node);
+        return abandon ? forgetInstalled(node, change.step(node)) : change.step(node);
       }
       PackageRecord first = entries.getFirst();
       return new Step.Refuse(
@@ -76,6 +82,32 @@ public final class UninstallGuard {
               first.ref().name(),
               new TreeMap<>(Map.of(first.stage().word(), new TreeSet<>(List.of(node.name()))))));
     };
+  }
+
+  /// An uninstall that has not begun would otherwise still run, from what `managed_<nw>` remembers.
+  private Step forgetInstalled(SeenNode node, Step step) {
+    if (step instanceof Step.Change change && look instanceof Look.Found(var view)) {
+      SortedMap<PackageRef, PackageRecord> managed =
+          new TreeMap<>(
+              NodeState.entriesOf(
+                  NodeStates.read(
+                      node.annotations().getOrDefault(Keys.managed(nodeWright), "{}"))));
+      if (managed.keySet().removeIf(ref -> concerns(ref) && requested(view, ref))) {
+        RecordPatches.annotations(change.patch())
+            .put(Keys.managed(nodeWright), NodeStates.write(new NodeState.Known(managed)));
+      }
+    }
+    return step;
+  }
+
+  private static boolean requested(NodeWrightView view, PackageRef ref) {
+    PackageSpec spec = view.spec().packages().get(ref.name());
+    return spec != null && PackageProgress.uninstallRequested(spec, view.deleting());
+  }
+
+  private boolean concerns(PackageRef ref) {
+    return (packageName.isEmpty() || ref.name().equals(packageName))
+        && (version.isEmpty() || ref.version().equals(version));
   }
 
   private List<PackageRecord> underWay(SeenNode node) {
@@ -87,8 +119,7 @@ public final class UninstallGuard {
       case NodeState.Known known ->
           known.entries().values().stream()
               .filter(PackageRecord::inUninstallCycle)
-              .filter(entry -> packageName.isEmpty() || entry.ref().name().equals(packageName))
-              .filter(entry -> version.isEmpty() || entry.ref().version().equals(version))
+              .filter(entry -> concerns(entry.ref()))
               .toList();
     };
   }

@@ -6,9 +6,11 @@ import io.nodewright.cli.console.Table;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.node.ArrayNode;
@@ -197,6 +199,10 @@ public final class NodeRows {
 
   private static @org.jspecify.annotations.Nullable Integer order(NodeOfNodeWright row) {
     NodeWrightView nodeWright = row.nodeWright();
-    return nodeWright == null ? null : nodeWright.status().nodeOrder().get(row.node().name());
+    return row.node().rollout(row.name()).orders().values().stream()
+        .filter(NodeOrder::assigned)
+        .max(Comparator.comparingInt(NodeOrder::rollout))
+        .map(NodeOrder::number)
+        .orElse(nodeWright == null ? null : nodeWright.status().nodeOrder().get(row.node().name()));
   }
 }

@@ -1,10 +1,12 @@
 package io.nodewright.cli.nodes;
 
 import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// How many packages are complete on a node.
@@ -23,8 +25,7 @@ public record Progress(int complete, int total) {
     }
     long done =
         nodeWright.spec().packages().values().stream()
-            .flatMap(each -> state.entry(each.ref()).stream())
-            .filter(Progress::complete)
+            .filter(each -> PackageProgress.done(each, state.entries(), List.of()))
             .count();
     return new Progress((int) done, nodeWright.spec().packages().size());
   }

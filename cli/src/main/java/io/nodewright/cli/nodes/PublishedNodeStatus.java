@@ -4,6 +4,7 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Status;
+import java.util.Map;
 
 /// Reads a node's status from the Node, for NodeWrights whose own status omits it for size.
 public final class PublishedNodeStatus {
@@ -17,12 +18,12 @@ public final class PublishedNodeStatus {
   public static Status of(NodeWrightView nodeWright, String annotation, NodeState state) {
     Status status = Status.of(annotation).orElse(Status.WAITING);
     // After a spec change, a node still says "complete" until the operator reaches it.
-    boolean complete =
-        PackageProgress.nodeComplete(
-            state,
-            nodeWright.spec().packages(),
-            nodeWright.deleting(),
-            nodeWright.status().configUpdates());
-    return status == Status.COMPLETE && !complete ? Status.WAITING : status;
+    return status == Status.COMPLETE && !complete(nodeWright, state) ? Status.WAITING : status;
+  }
+
+  /// Whether a node with these records runs the spec.
+  public static boolean complete(NodeWrightView nodeWright, NodeState state) {
+    return PackageProgress.nodeComplete(
+        state, nodeWright.spec().packages(), nodeWright.deleting(), Map.of());
   }
 }

@@ -18,16 +18,12 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.migrate.ManifestObject;
 import io.nodewright.cli.plan.Plan.Change;
-import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
-import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
@@ -172,13 +168,7 @@ final class Changes {
   }
 
   private RecordedPackages recorded(NodeWright nodeWright) {
-    NodeWrightView view = NodeWrightViews.of(nodeWright);
-    Map<String, NodeState> states = new TreeMap<>();
-    cluster
-        .nodes()
-        .selectedBy(view)
-        .forEach((name, node) -> states.put(name, node.record(view.name()).state()));
-    return RecordedPackages.onNodes(states);
+    return RecordedPackages.onNodes(NodeWrightViews.of(nodeWright), cluster.nodes().all().values());
   }
 
   private PolicyPresence policyPresence(String name) {

@@ -10,6 +10,7 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.EngineSettings;
+import io.nodewright.engine.snapshot.FirstNode;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -90,9 +91,12 @@ record ClusterModel(
           }
         }
         case Action.CreateConfigMap(var owner, var spec) -> createConfigMap(owner, spec);
-        case Action.OpenConfigGate(var map) -> updateConfigMap(map, true, map.data());
+        case Action.OpenConfigGate(var map) ->
+            updateConfigMap(map, true, map.data(), map.firstNode());
+        case Action.ClaimFirstNode(var map, var claim) ->
+            updateConfigMap(map, map.gateOpen(), map.data(), claim);
         case Action.ReplaceConfigMap(var map, _, var spec) ->
-            updateConfigMap(map, false, spec.configMap());
+            updateConfigMap(map, false, spec.configMap(), map.firstNode());
         case Action.DeleteConfigMap(var map) -> configMaps.remove(map.name());
         case Action.AddFinalizer(var view) -> nodeWrights.addFinalizer(view);
         case Action.RemoveFinalizer(var view) -> nodeWrights.remove(view);
@@ -126,7 +130,7 @@ record ClusterModel(
   }
 
   private void updateConfigMap(
-      ConfigMapView map, boolean gateOpen, SortedMap<String, String> data) {
+      ConfigMapView map, boolean gateOpen, SortedMap<String, String> data, FirstNode claim) {
     configMaps.put(
         map.name(),
         new ConfigMapView(
@@ -138,6 +142,7 @@ record ClusterModel(
             map.ownerUid(),
             false,
             gateOpen,
-            data));
+            data,
+            claim));
   }
 }

@@ -39,7 +39,6 @@ final class FastForward {
   /// to react to it.
   static boolean mayFollow(NodeWrightView view, Decision decision) {
     return decision.status().nodePriority().equals(view.status().nodePriority())
-        && decision.status().configUpdates().equals(view.status().configUpdates())
         && decision.own().stream()
             .allMatch(
                 each -> each instanceof Action.WriteStatus || each instanceof Action.RecordEvent)
@@ -78,14 +77,20 @@ final class FastForward {
                         || each.reason().severity().compareTo(Verdict.Severity.HELD) >= 0)
         && decision.nodes().stream()
             .flatMap(each -> each.actions().stream())
-            .allMatch(
-                each ->
-                    !(each instanceof Action.PatchNode patch)
-                        || patch.edits().stream().allMatch(FastForward::local));
+            .allMatch(FastForward::local);
+  }
+
+  private static boolean local(Action action) {
+    return action instanceof Action.PatchNode patch
+        ? patch.edits().stream().allMatch(FastForward::local)
+        : !(action instanceof Action.ClaimFirstNode);
   }
 
   private static boolean local(NodeEdit edit) {
     return edit instanceof NodeEdit.PutRecords
+        || edit instanceof NodeEdit.PutManaged
+        || edit instanceof NodeEdit.PutRollout
+        || edit instanceof NodeEdit.PutUnverified
         || edit instanceof NodeEdit.PutVersion
         || edit instanceof NodeEdit.PutDrainStart
         || edit instanceof NodeEdit.PreventScaleDown

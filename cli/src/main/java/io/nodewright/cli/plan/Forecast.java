@@ -119,7 +119,9 @@ final class Forecast {
       }
     }
     if (!cluster.maintenance().all().isEmpty()
-        && cluster.maintenance().allocate(cluster.snapshot(), latest.values(), now)) {
+        && cluster
+            .maintenance()
+            .allocate(cluster.snapshot(), cluster.nodes(), latest.values(), now)) {
       changed = true;
       midBatch = false;
     }

@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.api.node.NodePatches;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.maintenance.Allocation;
@@ -31,13 +32,18 @@ final class MaintenanceModel {
   }
 
   /// Stores the engine's allocation of slots. Returns whether it changed anything.
-  boolean allocate(FleetSnapshot snapshot, Collection<Decision> decisions, Instant now) {
+  boolean allocate(
+      FleetSnapshot snapshot, NodeModel nodes, Collection<Decision> decisions, Instant now) {
     Map<String, List<String>> wanted =
         decisions.stream().collect(Collectors.toMap(Decision::nodeWright, Decision::slotsWanted));
     Allocation allocation = Engine.allocate(snapshot, wanted, Map.of(), now);
     allocation.updates().forEach(policy -> policies.put(policy.name(), policy));
+    allocation
+        .unverified()
+        .forEach(
+            (name, pending) -> nodes.patch(name, NodePatches.unverified(nodes.get(name), pending)));
     deadline = allocation.requeueAt();
-    return !allocation.updates().isEmpty();
+    return !allocation.updates().isEmpty() || !allocation.unverified().isEmpty();
   }
 
   /// The next deadline, if a window has yet to open or a slot to expire.

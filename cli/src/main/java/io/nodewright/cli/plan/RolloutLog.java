@@ -8,6 +8,7 @@ import io.nodewright.engine.rollout.CompartmentSpec;
 import io.nodewright.engine.rollout.Compartments;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -115,7 +116,9 @@ final class RolloutLog {
   /// A node that its batch skipped can join the next one in the same write, with a later position.
   private boolean newlyAdmitted(String node, PublishedStatus status) {
     return !previous.nodePriority().containsKey(node)
-        || status.nodeOrder().getOrDefault(node, 0)
-            > previous.nodeOrder().getOrDefault(node, Integer.MAX_VALUE);
+        || (awaitingWork.containsKey(node)
+            && status.nodeStatus().get(node) == Status.WAITING
+            && status.nodeOrder().getOrDefault(node, 0)
+                > previous.nodeOrder().getOrDefault(node, Integer.MAX_VALUE));
   }
 }

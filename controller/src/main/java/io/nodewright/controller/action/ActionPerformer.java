@@ -70,6 +70,7 @@ public final class ActionPerformer implements Performer {
           case Action.PruneAttempt prune -> jobs.prune(prune);
           case Action.CreateConfigMap create -> configMaps.create(create);
           case Action.OpenConfigGate open -> configMaps.openGate(open);
+          case Action.ClaimFirstNode claim -> configMaps.claim(claim);
           case Action.ReplaceConfigMap replace -> configMaps.replace(replace);
           case Action.DeleteConfigMap(var seen) -> configMaps.delete(seen);
           case Action.AddFinalizer(var seen) -> nodeWrights.addFinalizer(seen);
@@ -112,6 +113,7 @@ public final class ActionPerformer implements Performer {
       case Action.PruneAttempt prune -> jobs.rereadAttempt(prune);
       case Action.CreateConfigMap create -> configMaps.reread(create);
       case Action.OpenConfigGate open -> configMaps.reread(open.seen());
+      case Action.ClaimFirstNode claim -> configMaps.reread(claim.seen());
       case Action.ReplaceConfigMap replace -> configMaps.reread(replace.seen());
       case Action.DeleteConfigMap(var seen) -> configMaps.reread(seen);
       case Action.AddFinalizer(var seen) -> nodeWrights.reread(seen);
@@ -150,6 +152,7 @@ public final class ActionPerformer implements Performer {
           Action.PruneAttempt _,
           Action.CreateConfigMap _,
           Action.OpenConfigGate _,
+          Action.ClaimFirstNode _,
           Action.ReplaceConfigMap _,
           Action.DeleteConfigMap _,
           Action.AddFinalizer _,

@@ -65,6 +65,17 @@ final class ConfigMapWrites {
     return patch(action.seen(), PatchType.JSON_MERGE, ConfigMapPatches.openGate(action));
   }
 
+  Outcome claim(Action.ClaimFirstNode action) {
+    caches
+        .configMaps()
+        .answered(
+            api.patch(
+                Ref.configMap(namespace, action.seen().name()),
+                PatchType.JSON_MERGE,
+                ConfigMapPatches.claim(action)));
+    return Outcome.DONE;
+  }
+
   Outcome replace(Action.ReplaceConfigMap action) {
     return patch(action.seen(), PatchType.JSON, ConfigMapPatches.replace(action));
   }

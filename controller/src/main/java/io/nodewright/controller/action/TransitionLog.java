@@ -58,6 +58,7 @@ final class TransitionLog {
           Action.PruneAttempt _,
           Action.CreateConfigMap _,
           Action.OpenConfigGate _,
+          Action.ClaimFirstNode _,
           Action.ReplaceConfigMap _,
           Action.DeleteConfigMap _,
           Action.AddFinalizer _,

@@ -1,8 +1,13 @@
 package io.nodewright.controller.maintenance;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.node.JsonPatch;
+import io.nodewright.api.node.NodePatches;
 import io.nodewright.api.seen.Alarm;
 import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
@@ -24,10 +29,13 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Turns health checks into facts. Nodes are read live and only their failures are kept, so no
 /// whole Node stays in memory.
 public final class HealthMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
   private final KubeApi api;
@@ -94,6 +102,27 @@ public final class HealthMonitor {
                 Optional.ofNullable(seen.nodes().get(node))
                     .map(Availability::of)
                     .equals(caches.nodes().view(node).map(Availability::of)));
+  }
+
+  /// Stores which policies a node has yet to pass, if it is still marked as `seen` was.
+  ///
+  /// @return whether it was stored
+  boolean markUnverified(NodeView seen, List<String> policies) {
+    Ref<Node> node = Ref.node(seen.name());
+    JsonPatch patch = NodePatches.unverified(seen, policies);
+    try {
+      caches.nodes().answered(api.patch(node, PatchType.JSON, patch.json()));
+      queue.wakeAll();
+      return true;
+    } catch (KubernetesClientException e) {
+
+      Failure failure = Failure.of(e);
+      (failure.kind() == Failure.Kind.REFUSED ? LOG.atWarn() : LOG.atDebug())
+          .addKeyValue("node", seen.name())
+          .addKeyValue("error", failure.message())
+          .log("failed to record the result of the node's health checks; it keeps its slot");
+      return false;
+    }
   }
 
   private record Availability(String uid, boolean ready, CordonFacts cordon) {

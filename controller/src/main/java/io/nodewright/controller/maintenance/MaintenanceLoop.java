@@ -141,10 +141,30 @@ public final class MaintenanceLoop {
     for (MaintenancePolicyView update : allocation.updates()) {
       store(Objects.requireNonNull(checked.get(update.name())), update);
     }
+    if (!allocation.unverified().isEmpty()) {
+      return mark(seen, allocation.unverified()) ? Duration.ZERO : BACK_OFF;
+    }
     Instant now = scheduler.instant();
     return allocation.requeueAt().isBefore(now.plus(health.untilDue()))
         ? Duration.between(now, allocation.requeueAt())
         : health.untilDue();
+  }
+
+  /// Returns whether every node was patched.
+  private boolean mark(FleetSnapshot seen, SortedMap<String, List<String>> unverified)
+      throws InterruptedException {
+    AtomicInteger failures = new AtomicInteger();
+    Parallel.forEach(
+        scheduler,
+        unverified.keySet(),
+        name -> {
+          if (!health.markUnverified(
+              Objects.requireNonNull(seen.nodes().get(name)),
+              unverified.getOrDefault(name, List.of()))) {
+            failures.incrementAndGet();
+          }
+        });
+    return failures.get() == 0;
   }
 
   /// An allocation that agrees with live reads; empty if the snapshot is outdated. Returning nodes

@@ -7,6 +7,7 @@ import io.nodewright.engine.lifecycle.PodRejection;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.engine.snapshot.FirstNode;
 import io.nodewright.engine.snapshot.MetadataView;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -218,14 +219,17 @@ public sealed interface Action {
   /// @param spec the package
   record CreateConfigMap(NodeWrightView owner, PackageSpec spec) implements Action {}
 
-  /// Marks on a package's ConfigMap that the gate has opened: from here to its replacement no stage
-  /// of the package starts. Precondition: its resource version.
+  /// Stores the claim on `SKYHOOK_NODE_ORDER` 0. Precondition: the ConfigMap's resource version.
+  record ClaimFirstNode(ConfigMapView seen, FirstNode claim) implements Action {}
+
+  /// Marks a package's ConfigMap as about to change. Precondition: its resource version. The engine
+  /// no longer returns this action.
   ///
   /// @param seen the ConfigMap as it was decided on
   record OpenConfigGate(ConfigMapView seen) implements Action {}
 
-  /// Replaces the data of a package's ConfigMap and takes the mark of the gate off, in one write.
-  /// Precondition: its resource version, and that the mark is there.
+  /// Replaces the data of a package's ConfigMap, and removes the mark of [OpenConfigGate] if there
+  /// is one. Precondition: its resource version.
   ///
   /// @param seen the ConfigMap as it was decided on
   /// @param owner the NodeWright

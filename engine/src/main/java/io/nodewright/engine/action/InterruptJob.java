@@ -24,6 +24,7 @@ import java.util.TreeSet;
 /// @param allowance restarts that it may spend; negative for none, as a reboot has
 /// @param deadline bound of the whole Job; zero for none
 /// @param additionalTolerations of the NodeWright, in spec order
+/// @param resourceId value of `SKYHOOK_RESOURCE_ID`, under which a host runs it once
 public record InterruptJob(
     JobKey key,
     Interrupt.Of interrupt,
@@ -34,7 +35,34 @@ public record InterruptJob(
     int nodeOrder,
     int allowance,
     Duration deadline,
-    List<Toleration> additionalTolerations) {
+    List<Toleration> additionalTolerations,
+    String resourceId) {
+
+  /// An interrupt that is identified by its generation alone.
+  public InterruptJob(
+      JobKey key,
+      Interrupt.Of interrupt,
+      SortedSet<PackageRef> covers,
+      String nodeWrightUid,
+      long generation,
+      PackageSpec host,
+      int nodeOrder,
+      int allowance,
+      Duration deadline,
+      List<Toleration> additionalTolerations) {
+    this(
+        key,
+        interrupt,
+        covers,
+        nodeWrightUid,
+        generation,
+        host,
+        nodeOrder,
+        allowance,
+        deadline,
+        additionalTolerations,
+        ResourceId.ofPackage(key.nodeWright(), nodeWrightUid, generation, key.ref()));
+  }
 
   /// Copies the collections.
   public InterruptJob {
@@ -43,10 +71,5 @@ public record InterruptJob(
     }
     covers = Collections.unmodifiableSortedSet(new TreeSet<>(covers));
     additionalTolerations = List.copyOf(additionalTolerations);
-  }
-
-  /// Its `SKYHOOK_RESOURCE_ID`.
-  public String resourceId() {
-    return ResourceId.ofPackage(key.nodeWright(), nodeWrightUid, generation, key.ref());
   }
 }

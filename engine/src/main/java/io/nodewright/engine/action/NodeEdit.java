@@ -1,9 +1,11 @@
 package io.nodewright.engine.action;
 
 import io.nodewright.engine.drain.DrainBlocker;
+import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.engine.status.Status;
 import java.time.Instant;
 import java.util.Collections;
@@ -69,8 +71,23 @@ public sealed interface NodeEdit {
 
   /// Sets `rebooted_<nw>`.
   ///
-  /// @param resourceId of the reboot interrupt that the node has had
+  /// @param resourceId identifies the packages that the node has rebooted with
   record PutRebooted(String resourceId) implements NodeEdit {}
+
+  /// Sets `managed_<nw>`.
+  record PutManaged(NodeState.Known state) implements NodeEdit {}
+
+  /// Sets `rollout_<nw>`; [RolloutRecord#NONE] removes it.
+  record PutRollout(RolloutRecord rollout) implements NodeEdit {}
+
+  /// Sets `unverified`, which all NodeWrights share; an empty list removes it.
+  record PutUnverified(List<String> policies) implements NodeEdit {
+
+    /// Copies the names.
+    public PutUnverified {
+      policies = List.copyOf(policies);
+    }
+  }
 
   /// Sets `drainStart_<nw>`.
   record PutDrainStart(Instant start) implements NodeEdit {}
@@ -102,6 +119,8 @@ public sealed interface NodeEdit {
     CORDON,
     DRAIN_START,
     DRAIN_BLOCKED,
-    REBOOTED
+    REBOOTED,
+    MANAGED,
+    ROLLOUT
   }
 }

@@ -21,6 +21,8 @@ import java.util.TreeSet;
 /// @param backoffLimit retries after the first attempt
 /// @param additionalTolerations of the NodeWright, in spec order
 /// @param configKeys keys of the package's ConfigMap, each mounted as one file
+/// @param heldConfig whether `spec` has an earlier generation's config, because an edit is held
+/// @param ignoreMarkers whether the agent must run steps that it has marked as done
 public record StageJob(
     JobKey key,
     String nodeWrightUid,
@@ -30,7 +32,34 @@ public record StageJob(
     Duration timeout,
     int backoffLimit,
     List<Toleration> additionalTolerations,
-    SortedSet<String> configKeys) {
+    SortedSet<String> configKeys,
+    boolean heldConfig,
+    boolean ignoreMarkers) {
+
+  /// A stage with the spec's config, whose agent decides which steps to skip.
+  public StageJob(
+      JobKey key,
+      String nodeWrightUid,
+      long generation,
+      PackageSpec spec,
+      int nodeOrder,
+      Duration timeout,
+      int backoffLimit,
+      List<Toleration> additionalTolerations,
+      SortedSet<String> configKeys) {
+    this(
+        key,
+        nodeWrightUid,
+        generation,
+        spec,
+        nodeOrder,
+        timeout,
+        backoffLimit,
+        additionalTolerations,
+        configKeys,
+        false,
+        false);
+  }
 
   /// Copies the collections.
   public StageJob {

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 /// Identifies the configMap that a node ran, as `<hash>[,<key>=<hash>]...`. The first hash covers
 /// all data. Keys with a config interrupt are also listed, so that a later comparison interrupts
 /// the node only if one of them changed.
+///
+/// @deprecated use [io.nodewright.engine.lifecycle.ConfigChecksum]
+@Deprecated
 public final class ConfigDigest {
   /// Bounds the node annotation. A key that is not listed counts as changed.
   private static final int MAX_LISTED_KEYS = 32;

@@ -16,6 +16,8 @@ import java.util.Optional;
 /// @param atWork an unfinished Job of the package is there
 /// @param reset the package stands there as the change needs it, and nothing of its Jobs is left
 ///   that ran with the old data
+/// @deprecated see [GateStep]
+@Deprecated
 public record GateNode(
     String name,
     boolean unreadable,

@@ -7,6 +7,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// What is to be done next about the config of one package.
+///
+/// @deprecated the engine delivers an edit in one write, and each node compares its own digest
+@Deprecated
 public sealed interface GateStep {
 
   /// Nothing: the delivered data is the wanted data.

@@ -14,11 +14,12 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.ConfigGates;
 import io.nodewright.engine.internal.plan.Departures;
+import io.nodewright.engine.internal.plan.NodeOrders;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.OwnedConfigMaps;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.internal.plan.RequeueAfter;
-import io.nodewright.engine.internal.plan.SupersededUninstall;
+import io.nodewright.engine.internal.plan.SharedState;
 import io.nodewright.engine.internal.plan.TaintWork;
 import io.nodewright.engine.internal.report.StatusActions;
 import io.nodewright.engine.internal.report.StatusReport;
@@ -45,6 +46,7 @@ public final class Reconcile {
   private final Scope scope;
   private final StartLimit startLimit;
   private final Departures departures;
+  private final NodeOrders orders;
   private final List<NodeActions> nodeActions = new ArrayList<>();
   private final List<Action> own = new ArrayList<>();
   private final List<String> slotsWanted = new ArrayList<>();
@@ -68,6 +70,7 @@ public final class Reconcile {
     this.planner = cache.planner(context);
     this.scope = planner.scope();
     this.departures = new Departures(scope);
+    this.orders = new NodeOrders(context);
     this.verdicts = new Verdicts.Builder((1 + context.packages().size()) * scope.nodes().size());
   }
 
@@ -83,11 +86,14 @@ public final class Reconcile {
       return result(finishDeletion(), NodePlans.NONE, false);
     }
 
+    if (cordonMayBeInFlight()) {
+      return result(view.status(), NodePlans.NONE, true);
+    }
     Batches batches = planner.admit(checks.apply(scope));
 
     slotsWanted.addAll(batches.slotsWanted(scope));
     ConfigGates gates = new ConfigGates(context, scope);
-    NodePlans plans = planner.plan(batches, startLimit, gates, verdicts);
+    NodePlans plans = planner.plan(batches, startLimit, new SharedState(gates, orders), verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(gates.verdicts());
     verdicts.addAll(UnsupportedNodes.verdicts(scope));
@@ -96,10 +102,22 @@ public final class Reconcile {
     if (!view.deletingDependents()) {
       own.addAll(new OwnedConfigMaps(context, scope).actions());
     }
-    own.addAll(gates.actions(scope.outside()));
+    own.addAll(gates.actions());
+    own.addAll(orders.confirmClaims(gates));
 
     StatusReport report = new StatusReport(scope, planner.order(), plans, batches, gates);
     return result(report.publish(verdicts.build(), own), plans, gates.anyHeld());
+  }
+
+  /// Only members count such a cordon against the budget, and membership was lost with the status.
+  private boolean cordonMayBeInFlight() {
+    return !context.view().status().present()
+        && scope.nodes().values().stream()
+            .anyMatch(
+                node ->
+                    context.name().equals(context.seen().busyNodes().get(node.name()))
+                        && node.record().touched()
+                        && node.drain().needed());
   }
 
   /// Releases every node, then removes the finalizer.
@@ -113,19 +131,19 @@ public final class Reconcile {
     }
     nodeActions.addAll(departures.outOfScope(List.of()));
     if (released) {
-      own.addAll(SupersededUninstall.leftInstalled(scope));
+
       own.add(new Action.RemoveFinalizer(context.view()));
       return context.view().status();
     }
     return new StatusActions(scope, own).publishDeletion(verdicts.build());
   }
 
-  private Result result(PublishedStatus status, NodePlans plans, boolean configHeld) {
+  private Result result(PublishedStatus status, NodePlans plans, boolean poll) {
     nodeActions.sort(
         Comparator.comparing((NodeActions each) -> !each.atWork())
             .thenComparing(NodeActions::node));
     SortedSet<String> podsWanted = new TreeSet<>();
-    SortedMap<String, String> emitted = new TreeMap<>();
+    SortedMap<String, String> emitted = new TreeMap<>(orders.memory());
     for (PlannedNode each : plans.individual()) {
       emitted.putAll(each.plan().told());
       if (each.plan().podsWanted()) {
@@ -135,7 +153,7 @@ public final class Reconcile {
     Instant now = context.now();
     Validity validity =
         new Validity(
-            context.seen(), now, RequeueAfter.at(scope, plans, configHeld, startLimit.reached()));
+            context.seen(), now, RequeueAfter.at(scope, plans, poll, startLimit.reached()));
     return new Result(
         nodeActions,
         confirmed(own),
@@ -146,7 +164,7 @@ public final class Reconcile {
         emitted,
         slotsWanted,
         // These are polled relative to each reconcile, so they have no fixed deadline.
-        configHeld || startLimit.reached() ? new Validity(context.seen(), now, now) : validity);
+        poll || startLimit.reached() ? new Validity(context.seen(), now, now) : validity);
   }
 
   /// What is done for the resource rests on which nodes there are: nodes of the last status that

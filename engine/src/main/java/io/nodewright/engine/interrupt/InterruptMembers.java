@@ -32,7 +32,7 @@ public final class InterruptMembers {
   ///
   /// @param packages of the spec, by name
   /// @param entries the node's record
-  /// @param changedKeys changed config keys by package name
+  /// @param changedKeys by package name, config keys that changed beyond what the records show
   /// @param deleting whether the NodeWright is being deleted
   /// @param failedForGood whether the stage of a record failed for good
   /// @param jobs the NodeWright's Jobs on the node

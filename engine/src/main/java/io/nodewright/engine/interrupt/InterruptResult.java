@@ -5,6 +5,7 @@ import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.JobResult;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PendingWork;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import java.time.Duration;
@@ -71,17 +72,10 @@ public final class InterruptResult {
 
   /// The stage is complete and nothing is owed any more.
   public static PackageRecord completed(PackageRecord entry, int restarts) {
-    return new PackageRecord(
-        entry.ref(),
-        entry.image(),
-        entry.containerSha(),
-        entry.stage(),
-        StageState.COMPLETE,
-        restarts,
-        false,
-        entry.sequence(),
-        entry.unknownMembers(),
-        entry.configDigest());
+    return entry
+        .with(StageState.COMPLETE, restarts)
+        .withInterruptPending(false)
+        .withPending(PendingWork.NONE);
   }
 
   /// Its deadline and its spent restarts need no further evidence; any other end counts only when a

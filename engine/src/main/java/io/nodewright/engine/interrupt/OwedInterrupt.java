@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 
 /// Which interrupt a package owes on a node.
 public final class OwedInterrupt {
@@ -18,13 +19,14 @@ public final class OwedInterrupt {
   /// keys; none when nothing is owed.
   ///
   /// @param record the package's record, also one that is about to be stored
-  /// @param changedKeys config keys whose change is being rolled out
+  /// @param changedKeys config keys that changed beyond what the record shows
   public static Interrupt of(
       PackageSpec spec, PackageRecord record, Collection<String> changedKeys) {
     if (record.stage().inUninstallLane()) {
       return spec.interrupt(); // the lane never looks at the flag
     }
-    if (!record.interruptPending() && changedKeys.isEmpty()) {
+    SortedSet<String> keys = record.owedKeys(spec, changedKeys);
+    if (!record.interruptPending() && keys.isEmpty()) {
       return new Interrupt.None(); // nearly always
     }
     List<Interrupt.Of> owed = new ArrayList<>();
@@ -32,7 +34,7 @@ public final class OwedInterrupt {
       owed.add(own);
     }
     for (Map.Entry<String, Interrupt.Of> each : spec.configInterrupts().entrySet()) {
-      if (changedKeys.stream().anyMatch(key -> ConfigKeyPattern.matches(each.getKey(), key))) {
+      if (keys.stream().anyMatch(key -> ConfigKeyPattern.matches(each.getKey(), key))) {
         owed.add(each.getValue());
       }
     }

@@ -57,7 +57,7 @@ public record DependencyGraph(SortedMap<String, List<String>> missing, Collectio
       if (target == null
           || !target.ref().equals(wanted)
           || PackageProgress.uninstallRequested(target, nodeWrightDeleting)
-          || !PackageProgress.doneForGood(
+          || !PackageProgress.done(
               target, entries, changedKeys.getOrDefault(target.name(), List.of()))) {
         waiting.add(wanted);
       }
@@ -74,8 +74,8 @@ public record DependencyGraph(SortedMap<String, List<String>> missing, Collectio
     return packages.values().stream()
         .filter(other -> other.dependsOn().containsKey(spec.name()))
         .filter(other -> PackageProgress.uninstallRequested(other, nodeWrightDeleting))
-        .map(PackageSpec::ref)
-        .filter(entries::containsKey)
+        .flatMap(other -> CurrentRecords.named(entries, other.name()).stream())
+        .map(PackageRecord::ref)
         .toList();
   }
 

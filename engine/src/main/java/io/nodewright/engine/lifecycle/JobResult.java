@@ -3,11 +3,13 @@ package io.nodewright.engine.lifecycle;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// What a finished or failing Job changes in the node's record. Evidence updates an entry that is
 /// open at the Job's stage; it never creates one.
@@ -82,43 +84,62 @@ public record JobResult(
       return NOTHING; // an old Job's success, or one that is recorded already
     }
     return switch (stage) {
-      case APPLY, CONFIG, POST_INTERRUPT ->
+      case APPLY -> put(installed(entry.get(), evidence));
+      case CONFIG, POST_INTERRUPT ->
           put(entry.get().with(StageState.COMPLETE, evidence.restarts()));
       case UPGRADE -> upgraded(entry.get(), entries, evidence);
-      case UNINSTALL ->
-          interruptFollows.test(job.key().ref())
-              ? put(uninstalled(entry.get()))
-              : new JobResult(new TreeMap<>(), single(job.key().ref()), false);
+      case UNINSTALL -> uninstalled(entry.get(), entries, interruptFollows.test(job.key().ref()));
       case INTERRUPT, UNINSTALL_INTERRUPT -> NOTHING;
     };
   }
 
-  /// What is uninstalled waits for its interrupt.
-  private static PackageRecord uninstalled(PackageRecord entry) {
-    return new PackageRecord(
-        entry.ref(),
-        entry.image(),
-        entry.containerSha(),
-        Stage.UNINSTALL_INTERRUPT,
-        StageState.IN_PROGRESS,
-        0,
-        false,
-        entry.sequence(),
-        entry.unknownMembers());
+  private static PackageRecord installed(PackageRecord entry, Evidence evidence) {
+    return entry
+        .with(StageState.COMPLETE, evidence.restarts())
+        .withPending(entry.pending().replacing(InstalledVersion.NONE));
+  }
+
+  /// The version that an unfinished install was replacing is uninstalled next, and one interrupt
+  /// follows both.
+  private static JobResult uninstalled(
+      PackageRecord entry, Map<PackageRef, PackageRecord> entries, boolean interruptFollows) {
+    InstalledVersion before = entry.installed();
+    boolean another = before.present() && !before.version().equals(entry.ref().version());
+    SortedMap<PackageRef, PackageRecord> put = new TreeMap<>();
+    if (another || interruptFollows) {
+      InstalledVersion next = another ? before : entry.version();
+      PackageRef ref = new PackageRef(entry.ref().name(), next.version());
+      put.put(
+          ref,
+          new PackageRecord(
+              ref,
+              next.image(),
+              next.containerSha(),
+              another ? Stage.UNINSTALL : Stage.UNINSTALL_INTERRUPT,
+              StageState.IN_PROGRESS,
+              0,
+              false,
+              0,
+              entry.unknownMembers(),
+              entry.configDigest(),
+              PendingWork.NONE.withChangedKeys(entry.pending().changedKeys())));
+    }
+    return new JobResult(put, versionsBut(put.keySet(), entry, entries), false);
   }
 
   /// An upgrade leaves no other version of the package behind.
   private static JobResult upgraded(
       PackageRecord entry, Map<PackageRef, PackageRecord> entries, Evidence evidence) {
-    SortedSet<PackageRef> others = new TreeSet<>();
-    for (PackageRef ref : entries.keySet()) {
-      if (ref.name().equals(entry.ref().name()) && !ref.equals(entry.ref())) {
-        others.add(ref);
-      }
-    }
     SortedMap<PackageRef, PackageRecord> put = new TreeMap<>();
-    put.put(entry.ref(), entry.with(StageState.COMPLETE, evidence.restarts()).inSequence(0));
-    return new JobResult(put, others, false);
+    put.put(entry.ref(), installed(entry, evidence).inSequence(0));
+    return new JobResult(put, versionsBut(put.keySet(), entry, entries), false);
+  }
+
+  private static SortedSet<PackageRef> versionsBut(
+      Set<PackageRef> kept, PackageRecord entry, Map<PackageRef, PackageRecord> entries) {
+    return entries.keySet().stream()
+        .filter(ref -> ref.name().equals(entry.ref().name()) && !kept.contains(ref))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /// A spent budget counts only with a genuine failure, seen now or recorded before.
@@ -150,11 +171,5 @@ public record JobResult(
     SortedMap<PackageRef, PackageRecord> put = new TreeMap<>();
     put.put(record.ref(), record);
     return new JobResult(put, Collections.emptySortedSet(), false);
-  }
-
-  private static SortedSet<PackageRef> single(PackageRef ref) {
-    SortedSet<PackageRef> set = new TreeSet<>();
-    set.add(ref);
-    return set;
   }
 }

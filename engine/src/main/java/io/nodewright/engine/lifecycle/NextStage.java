@@ -49,47 +49,52 @@ public sealed interface NextStage {
   /// @param entries the node's record
   /// @param failedForGood whether the Job of the recorded stage stands as failed and processed
   /// @param uninstall whether its uninstall is asked for
-  /// @param changedKeys config keys whose change is being rolled out
+  /// @param changedKeys config keys that changed beyond what the record shows
   static NextStage of(
       PackageSpec spec,
       Map<PackageRef, PackageRecord> entries,
       boolean failedForGood,
       boolean uninstall,
       Collection<String> changedKeys) {
-    Optional<PackageRecord> entry = Optional.ofNullable(entries.get(spec.ref()));
-    if (entry.isEmpty()) {
-      return uninstall ? new Nothing() : new Begin(firstRecord(spec, entries));
+    Optional<PackageRecord> current = CurrentRecords.of(entries, spec);
+    if (current.isEmpty()) {
+      return uninstall
+          ? new Nothing()
+          : new Begin(PackageRecord.starting(spec, Stage.APPLY, declaresInterrupt(spec)));
     }
-    if (entry.get().at(Stage.UNINSTALL_INTERRUPT, StageState.COMPLETE)) {
-      return new Remove(entry.get());
+    PackageRecord entry = current.get();
+    if (entry.at(Stage.UNINSTALL_INTERRUPT, StageState.COMPLETE)) {
+      return new Remove(entry);
     }
-    return uninstall
-        ? uninstalling(spec, entry.get(), failedForGood)
-        : installing(spec, entries, entry.get(), failedForGood, changedKeys);
+    if (uninstall) {
+      return uninstalling(
+          entry.ref().equals(spec.ref()) ? spec : spec.at(entry.version()), entry, failedForGood);
+    }
+    return entry.ref().equals(spec.ref())
+        ? installing(spec, entry, failedForGood, changedKeys)
+        : new Begin(after(entry, spec));
   }
 
   private static NextStage installing(
       PackageSpec spec,
-      Map<PackageRef, PackageRecord> entries,
       PackageRecord entry,
       boolean failedForGood,
       Collection<String> changedKeys) {
     if (entry.stage() == Stage.UNINSTALL) {
-      return new Cancel(starting(spec, Stage.APPLY, entries));
+      return new Cancel(after(entry, spec));
     }
     if (entry.state() != StageState.COMPLETE) {
-      return resumed(spec, entries, entry, failedForGood);
+      return open(entry, failedForGood);
     }
-    Optional<Stage> again = new RecordedVersions(spec, entries).runsAgain();
-    if (again.isPresent()) {
-      return new Begin(starting(spec, again.get(), entries));
-    }
-    if (PackageProgress.done(spec, entries, changedKeys)) {
-      return new Nothing();
+    if (entry.configOutdated(spec)) {
+      return new Begin(entry.movedTo(Stage.CONFIG, spec));
     }
     return switch (entry.stage()) {
       case APPLY, UPGRADE -> new Begin(entry.movedTo(Stage.CONFIG, spec));
-      case CONFIG -> new OwesInterrupt(entry);
+      case CONFIG ->
+          PackageProgress.owesInterrupt(spec, entry, changedKeys)
+              ? new OwesInterrupt(entry)
+              : new Nothing();
       case INTERRUPT -> new Begin(entry.movedTo(Stage.POST_INTERRUPT, spec));
       case POST_INTERRUPT, UNINSTALL, UNINSTALL_INTERRUPT -> new Nothing();
     };
@@ -110,41 +115,26 @@ public sealed interface NextStage {
     return failedForGood ? new TimedOut(entry) : new Continue(entry);
   }
 
-  /// Where another version ran meanwhile, the stage gets a fresh Job, and its run comes after that
-  /// one. Past its installation it starts over: what it installed may be on the host no more.
-  private static NextStage resumed(
-      PackageSpec spec,
-      Map<PackageRef, PackageRecord> entries,
-      PackageRecord entry,
-      boolean failedForGood) {
-    RecordedVersions versions = new RecordedVersions(spec, entries);
-    if (!versions.ranSince(entry)) {
-      return open(entry, failedForGood);
+  /// The first record of a run that takes over from `previous`, and inherits what the host has and
+  /// is owed.
+  private static PackageRecord after(PackageRecord previous, PackageSpec spec) {
+
+    return PackageRecord.starting(
+            spec, upgrades(previous, spec) ? Stage.UPGRADE : Stage.APPLY, declaresInterrupt(spec))
+        .inSequence(previous.sequence() + 1)
+        .withConfigDigest(previous.configDigest())
+        .withPending(new PendingWork(previous.pending().changedKeys(), "", previous.installed()));
+  }
+
+  /// An upgrade assumes a whole installation, so an unfinished `apply` or an uninstall rules it
+  /// out.
+  private static boolean upgrades(PackageRecord previous, PackageSpec spec) {
+    if (previous.inUninstallCycle() || (previous.installing() && previous.stage() == Stage.APPLY)) {
+      return false;
     }
-    if (pastInstallation(entry.stage())) {
-      return new Begin(firstRecord(spec, entries));
-    }
-    PackageRecord later = entry.inSequence(versions.nextSequence());
-    return failedForGood ? new Begin(later.with(StageState.IN_PROGRESS, 0)) : new Continue(later);
-  }
-
-  private static boolean pastInstallation(Stage stage) {
-    return switch (stage) {
-      case CONFIG, INTERRUPT, POST_INTERRUPT -> true;
-      case APPLY, UPGRADE, UNINSTALL, UNINSTALL_INTERRUPT -> false;
-    };
-  }
-
-  private static PackageRecord firstRecord(
-      PackageSpec spec, Map<PackageRef, PackageRecord> entries) {
-    boolean upgrades = new RecordedVersions(spec, entries).upgradeBase();
-    return starting(spec, upgrades ? Stage.UPGRADE : Stage.APPLY, entries);
-  }
-
-  private static PackageRecord starting(
-      PackageSpec spec, Stage stage, Map<PackageRef, PackageRecord> entries) {
-    return PackageRecord.starting(spec, stage, declaresInterrupt(spec))
-        .inSequence(new RecordedVersions(spec, entries).nextSequence());
+    InstalledVersion base =
+        previous.installed().present() ? previous.installed() : previous.version();
+    return Version.lower(base.version(), spec.ref().version());
   }
 
   private static boolean declaresInterrupt(PackageSpec spec) {

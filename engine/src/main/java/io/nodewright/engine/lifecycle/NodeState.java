@@ -14,6 +14,11 @@ public sealed interface NodeState {
   /// This record as it is copied to a status: without what only the node keeps.
   NodeState published();
 
+  /// The readable records; none if the annotation is unreadable.
+  static SortedMap<PackageRef, PackageRecord> entriesOf(NodeState state) {
+    return state instanceof Known(var entries) ? entries : Collections.emptySortedMap();
+  }
+
   /// A record that was understood.
   ///
   /// @param entries the packages' records by name and version; an absent one means not installed
@@ -52,6 +57,7 @@ public sealed interface NodeState {
   ///
   /// @param problem what is wrong with it, for people
   record Unreadable(String problem) implements NodeState {
+
     @Override
     public NodeState published() {
       return this;

@@ -3,6 +3,7 @@ package io.nodewright.engine.lifecycle;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 
 /// Definitions on one package of one node, from the record and the spec alone.
 public final class PackageProgress {
@@ -32,29 +33,31 @@ public final class PackageProgress {
   /// and done.
   public static boolean active(
       PackageSpec spec, Map<PackageRef, PackageRecord> entries, boolean nodeWrightDeleting) {
-    return !uninstallRequested(spec, nodeWrightDeleting) || entries.containsKey(spec.ref());
+    return !uninstallRequested(spec, nodeWrightDeleting)
+        || CurrentRecords.named(entries, spec.name()).isPresent();
   }
 
   /// Whether an interrupt is owed: its own while the flag is set, or one of a changed config key.
+  ///
+  /// @param changedKeys keys that changed beyond what the record shows
   public static boolean owesInterrupt(
       PackageSpec spec, PackageRecord entry, Collection<String> changedKeys) {
-    boolean own = entry.interruptPending() && spec.interrupt() instanceof Interrupt.Of;
-    return own || (!changedKeys.isEmpty() && anyOwed(spec, changedKeys));
+    if (entry.interruptPending() && spec.interrupt() instanceof Interrupt.Of) {
+      return true;
+    }
+    SortedSet<String> keys = entry.owedKeys(spec, changedKeys);
+    return !keys.isEmpty() && !spec.interrupting(keys).isEmpty();
   }
 
-  private static boolean anyOwed(PackageSpec spec, Collection<String> changedKeys) {
-    return changedKeys.stream()
-        .anyMatch(
-            key ->
-                spec.configInterrupts().keySet().stream()
-                    .anyMatch(pattern -> ConfigKeyPattern.matches(pattern, key)));
-  }
-
-  /// Whether the package is done on the node with these entries.
+  /// Whether the host runs the package as `spec` has it: that version, that config, and no stage or
+  /// interrupt left.
   public static boolean done(
       PackageSpec spec, Map<PackageRef, PackageRecord> entries, Collection<String> changedKeys) {
-    PackageRecord entry = entries.get(spec.ref());
-    if (entry == null || entry.state() != StageState.COMPLETE) {
+    PackageRecord entry = CurrentRecords.of(entries, spec).orElse(null);
+    if (entry == null
+        || !entry.ref().equals(spec.ref())
+        || entry.state() != StageState.COMPLETE
+        || entry.configOutdated(spec)) {
       return false;
     }
     return switch (entry.stage()) {
@@ -64,57 +67,48 @@ public final class PackageProgress {
     };
   }
 
-  /// Whether the package is done, and no other recorded version makes it run again.
+  /// The same as [#done].
+  ///
+  /// @deprecated use [#done]
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // the engine depends only on the JDK
   public static boolean doneForGood(
       PackageSpec spec, Map<PackageRef, PackageRecord> entries, Collection<String> changedKeys) {
-    return done(spec, entries, changedKeys)
-        && new RecordedVersions(spec, entries).runsAgain().isEmpty();
+    return done(spec, entries, changedKeys);
   }
 
-  /// Whether another version ran since the run that is recorded, so that a failure of it counts no
-  /// more.
-  public static boolean ranSince(PackageSpec spec, Map<PackageRef, PackageRecord> entries) {
-    PackageRecord entry = entries.get(spec.ref());
-    return entry != null
-        && !entry.inUninstallCycle()
-        && new RecordedVersions(spec, entries).ranSince(entry);
-  }
-
-  /// Whether the node is complete: every active package done, none in the uninstall cycle.
+  /// Whether the record of the spec's version is history.
   ///
-  /// @param changedKeys changed config keys by package name
+  /// @deprecated use [CurrentRecords], which leaves history out
+  @Deprecated
+  public static boolean ranSince(PackageSpec spec, Map<PackageRef, PackageRecord> entries) {
+    return entries.containsKey(spec.ref())
+        && CurrentRecords.of(entries, spec)
+            .filter(each -> !each.ref().equals(spec.ref()))
+            .isPresent();
+  }
+
+  /// The definition of a complete node: each package is done, or is to be uninstalled and has no
+  /// record in any version.
+  ///
+  /// @param changedKeys by package name, config keys that changed beyond what the records show
   public static boolean nodeComplete(
       NodeState state,
       Map<String, PackageSpec> packages,
       boolean nodeWrightDeleting,
       Map<String, List<String>> changedKeys) {
-    return switch (state) {
-      case NodeState.Unreadable _ -> false;
-      case NodeState.Known(var entries) -> {
-        for (PackageSpec spec : packages.values()) {
-          PackageRecord entry = entries.get(spec.ref());
-          if (entry == null) {
-            if (!uninstallRequested(spec, nodeWrightDeleting)) {
-              yield false;
-            }
-          } else if (uninstallRequested(spec, nodeWrightDeleting)
-              || !done(spec, entries, changedKeys.getOrDefault(spec.name(), List.of()))) {
-            yield false;
-          }
-        }
-        yield !anyRunsAgain(entries, packages);
-      }
-    };
-  }
-
-  private static boolean anyRunsAgain(
-      Map<PackageRef, PackageRecord> entries, Map<String, PackageSpec> packages) {
-    int current = 0;
-    for (PackageSpec spec : packages.values()) {
-      current += entries.containsKey(spec.ref()) ? 1 : 0;
+    if (!(state instanceof NodeState.Known(var entries))) {
+      return false;
     }
-    return entries.size() > current // else there are no other versions
-        && packages.values().stream()
-            .anyMatch(spec -> new RecordedVersions(spec, entries).runsAgain().isPresent());
+    for (PackageSpec spec : packages.values()) {
+      boolean complete =
+          uninstallRequested(spec, nodeWrightDeleting)
+              ? !active(spec, entries, nodeWrightDeleting)
+              : done(spec, entries, changedKeys.getOrDefault(spec.name(), List.of()));
+      if (!complete) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -1,10 +1,13 @@
 package io.nodewright.engine.lifecycle;
 
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 
-/// What a node remembers of one package: one member of the annotation `nodeState_<nw>`.
+/// What a node records of one package: one member of the annotation `nodeState_<nw>`.
 ///
 /// @param ref name and version
 /// @param image the bare image of the spec, without tag or digest
@@ -13,11 +16,12 @@ import java.util.TreeMap;
 /// @param state how far that stage is
 /// @param restarts failed attempts of the current stage, 0 or more
 /// @param interruptPending whether the package's own interrupt is still owed on this node
-/// @param sequence place of this run of the package among the runs of its recorded versions: a
-///   later run has a higher one; 0 for the only one, and where an older operator wrote none
+/// @param sequence among the records of one package, the highest is current and the rest are
+///   history
 /// @param unknownMembers members that something newer wrote, as JSON text by name; kept untouched
-/// @param configDigest identifies the configMap that the `config` stage last started with; empty if
-///   unknown
+/// @param configDigest the [ConfigChecksum#digest] that `apply`, `upgrade` or `config` last started
+///   with; empty if unknown
+/// @param pending what else the run owes
 public record PackageRecord(
     PackageRef ref,
     String image,
@@ -28,7 +32,8 @@ public record PackageRecord(
     boolean interruptPending,
     int sequence,
     SortedMap<String, String> unknownMembers,
-    String configDigest) {
+    String configDigest,
+    PendingWork pending) {
 
   /// A record whose config is unknown.
   public PackageRecord(
@@ -54,6 +59,32 @@ public record PackageRecord(
         "");
   }
 
+  /// A record without pending work.
+  public PackageRecord(
+      PackageRef ref,
+      String image,
+      String containerSha,
+      Stage stage,
+      StageState state,
+      int restarts,
+      boolean interruptPending,
+      int sequence,
+      SortedMap<String, String> unknownMembers,
+      String configDigest) {
+    this(
+        ref,
+        image,
+        containerSha,
+        stage,
+        state,
+        restarts,
+        interruptPending,
+        sequence,
+        unknownMembers,
+        configDigest,
+        PendingWork.NONE);
+  }
+
   /// Copies the unknown members.
   public PackageRecord {
     unknownMembers =
@@ -76,10 +107,17 @@ public record PackageRecord(
         Collections.emptySortedMap());
   }
 
-  /// This record moved to another stage: restarts start over, image and digest come from the spec,
-  /// and what is unknown to us stays.
+  /// This record at the start of another stage, with the spec's image.
   public PackageRecord movedTo(Stage next, PackageSpec spec) {
-    boolean pending = interruptPending && next != Stage.POST_INTERRUPT && !next.inUninstallLane();
+    boolean interrupted = next == Stage.POST_INTERRUPT;
+    boolean replaces =
+        next.before(Stage.CONFIG)
+            && !(next.inUninstallLane() && installed().version().equals(ref.version()));
+    PendingWork left =
+        new PendingWork(
+            interrupted ? Collections.emptySortedSet() : pending.changedKeys(),
+            "",
+            replaces ? installed() : InstalledVersion.NONE);
     return new PackageRecord(
         ref,
         spec.image(),
@@ -87,10 +125,11 @@ public record PackageRecord(
         next,
         StageState.IN_PROGRESS,
         0,
-        pending,
+        interruptPending && !interrupted && !next.inUninstallLane(),
         sequence,
         unknownMembers,
-        configDigest);
+        configDigest,
+        left);
   }
 
   /// This record with another state of the same stage.
@@ -105,7 +144,8 @@ public record PackageRecord(
         interruptPending,
         sequence,
         unknownMembers,
-        configDigest);
+        configDigest,
+        pending);
   }
 
   /// This record with another config digest.
@@ -120,10 +160,43 @@ public record PackageRecord(
         interruptPending,
         sequence,
         unknownMembers,
-        digest);
+        digest,
+        pending);
   }
 
-  /// This record as the run of that place.
+  /// This record with other pending work.
+  public PackageRecord withPending(PendingWork work) {
+    return new PackageRecord(
+        ref,
+        image,
+        containerSha,
+        stage,
+        state,
+        restarts,
+        interruptPending,
+        sequence,
+        unknownMembers,
+        configDigest,
+        work);
+  }
+
+  /// This record, owing the package's own interrupt or not.
+  public PackageRecord withInterruptPending(boolean owed) {
+    return new PackageRecord(
+        ref,
+        image,
+        containerSha,
+        stage,
+        state,
+        restarts,
+        owed,
+        sequence,
+        unknownMembers,
+        configDigest,
+        pending);
+  }
+
+  /// This record with another sequence number.
   public PackageRecord inSequence(int place) {
     return new PackageRecord(
         ref,
@@ -135,12 +208,63 @@ public record PackageRecord(
         interruptPending,
         place,
         unknownMembers,
-        configDigest);
+        configDigest,
+        pending);
+  }
+
+  /// This record once the host has been given the spec's config: it owes the interrupts of the keys
+  /// that changed.
+  ///
+  /// @param alsoChanged keys that changed beyond what this record shows
+  public PackageRecord withConfigOf(PackageSpec spec, Collection<String> alsoChanged) {
+    return withConfigDigest(spec.checksum().digest())
+        .withPending(pending.withChangedKeys(owedKeys(spec, alsoChanged)));
+  }
+
+  /// This record if its stage may have run with either the recorded config or the spec's.
+  public PackageRecord withUncertainConfig(PackageSpec spec) {
+    return withConfigOf(spec, List.of()).withConfigDigest(ConfigChecksum.uncertain(configDigest));
+  }
+
+  /// The keys whose interrupts the node owes, or will owe once it has the spec's config.
+  ///
+  /// @param alsoChanged keys that changed beyond what this record shows
+  public SortedSet<String> owedKeys(PackageSpec spec, Collection<String> alsoChanged) {
+    if (alsoChanged.isEmpty() && !spec.checksum().differsFrom(configDigest)) {
+      return pending.changedKeys();
+    }
+    SortedSet<String> keys = spec.checksum().changedSince(configDigest);
+    keys.addAll(alsoChanged);
+    keys.addAll(pending.changedKeys());
+    return spec.interrupting(keys);
+  }
+
+  /// Whether `config` has started with other data than the spec's.
+  public boolean configOutdated(PackageSpec spec) {
+    return !stage.before(Stage.CONFIG) && spec.checksum().differsFrom(configDigest);
+  }
+
+  /// Whether this version's `apply` or `upgrade` has yet to succeed.
+  public boolean installing() {
+    return (stage == Stage.APPLY || stage == Stage.UPGRADE) && state != StageState.COMPLETE;
+  }
+
+  /// The last version to be installed. During an uninstall, the version to remove after this one.
+  public InstalledVersion installed() {
+    return installing() || inUninstallCycle() ? pending.replaces() : version();
+  }
+
+  /// The version and image of this record.
+  public InstalledVersion version() {
+    return new InstalledVersion(ref.version(), image, containerSha);
   }
 
   /// Whether it has nothing that only the node keeps.
   public boolean publishable() {
-    return sequence == 0 && configDigest.isEmpty() && unknownMembers.isEmpty();
+    return sequence == 0
+        && configDigest.isEmpty()
+        && unknownMembers.isEmpty()
+        && pending.equals(PendingWork.NONE);
   }
 
   /// This record as it is copied to a status: without what only the node keeps.

@@ -1,18 +1,31 @@
 package io.nodewright.engine.maintenance;
 
+import io.nodewright.engine.names.ByName;
 import java.time.Instant;
 import java.util.List;
+import java.util.SortedMap;
 
 /// The changes to make to MaintenancePolicies.
 ///
 /// @param updates policies with a new status, each to be stored only at its resourceVersion
 /// @param confirm nodes whose availability and health a live read must confirm first
 /// @param requeueAt when time alone can change the result; [Instant#MAX] for never
+/// @param unverified the new `unverified` annotation of each node on which it changes
 public record Allocation(
-    List<MaintenancePolicyView> updates, List<String> confirm, Instant requeueAt) {
+    List<MaintenancePolicyView> updates,
+    List<String> confirm,
+    Instant requeueAt,
+    SortedMap<String, List<String>> unverified) {
+
+  /// An allocation that changes no node.
+  public Allocation(List<MaintenancePolicyView> updates, List<String> confirm, Instant requeueAt) {
+    this(updates, confirm, requeueAt, ByName.empty());
+  }
+
   /// Copies the lists.
   public Allocation {
     updates = List.copyOf(updates);
     confirm = List.copyOf(confirm);
+    unverified = ByName.copyOf(unverified);
   }
 }

@@ -40,7 +40,7 @@ record BatchEvaluation(BatchState state, List<BatchNews> news) {
     if (!counts.over() || !spec.hasBatches()) {
       return new BatchEvaluation(state, List.of());
     }
-    Strategy.Thresholds limits = thresholds(spec.strategy());
+    Strategy.Thresholds limits = Strategy.Thresholds.of(spec.strategy());
     int score = counts.complete() * 100 / (counts.complete() + counts.failed());
     boolean passed = score >= limits.batchThreshold();
     int streak = passed ? 0 : state.consecutiveFailures() + 1;
@@ -87,15 +87,6 @@ record BatchEvaluation(BatchState state, List<BatchNews> news) {
       case Strategy.Fixed(int initial, var _) -> Math.min(members, initial);
       case Strategy.Linear(int initial, int _, var _) -> Math.min(members, initial);
       case Strategy.Exponential(int initial, int _, var _) -> Math.min(members, initial);
-    };
-  }
-
-  static Strategy.Thresholds thresholds(Strategy strategy) {
-    return switch (strategy) {
-      case Strategy.None _ -> Strategy.Thresholds.DEFAULTS;
-      case Strategy.Fixed(int _, var limits) -> limits;
-      case Strategy.Linear(int _, int _, var limits) -> limits;
-      case Strategy.Exponential(int _, int _, var limits) -> limits;
     };
   }
 }

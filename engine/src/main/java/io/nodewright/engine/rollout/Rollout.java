@@ -126,7 +126,7 @@ public final class Rollout {
             ? memory.batches().getOrDefault(spec.name(), BatchState.FIRST)
             : BatchState.FIRST;
     boolean thresholdDecides =
-        !ignoreStops && BatchEvaluation.thresholds(spec.strategy()).failureThreshold() > 0;
+        !ignoreStops && Strategy.Thresholds.of(spec.strategy()).failureThreshold() > 0;
     Slots slots = new Slots(scope, population, departed, thresholdDecides);
     CompartmentRun.Result result =
         new CompartmentRun(spec, scope, population, members, slots)

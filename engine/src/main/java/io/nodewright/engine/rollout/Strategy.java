@@ -24,5 +24,15 @@ public sealed interface Strategy {
   record Thresholds(int batchThreshold, int failureThreshold, int safetyLimit) {
     /// The API's defaults.
     public static final Thresholds DEFAULTS = new Thresholds(100, 0, 50);
+
+    /// The thresholds of a strategy.
+    public static Thresholds of(Strategy strategy) {
+      return switch (strategy) {
+        case None _ -> DEFAULTS;
+        case Fixed(int _, var limits) -> limits;
+        case Linear(int _, int _, var limits) -> limits;
+        case Exponential(int _, int _, var limits) -> limits;
+      };
+    }
   }
 }

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 /// @param resourceVersion its version, for conditional writes
 /// @param ownerUid UID of its controller owner; empty when it has none
 /// @param deleting whether it has a deletion timestamp
-/// @param gateOpen whether it is marked that the config gate has opened for the data that the spec
-///   wants and that this does not have yet
+/// @param gateOpen whether an earlier release marked it while delivering an edit
 /// @param data its data
+/// @param firstNode the claim on `SKYHOOK_NODE_ORDER` 0
 public record ConfigMapView(
     String nodeWright,
     PackageRef ref,
@@ -26,7 +26,32 @@ public record ConfigMapView(
     String ownerUid,
     boolean deleting,
     boolean gateOpen,
-    SortedMap<String, String> data) {
+    SortedMap<String, String> data,
+    FirstNode firstNode) {
+
+  /// A ConfigMap without a claim.
+  public ConfigMapView(
+      String nodeWright,
+      PackageRef ref,
+      String name,
+      String uid,
+      String resourceVersion,
+      String ownerUid,
+      boolean deleting,
+      boolean gateOpen,
+      SortedMap<String, String> data) {
+    this(
+        nodeWright,
+        ref,
+        name,
+        uid,
+        resourceVersion,
+        ownerUid,
+        deleting,
+        gateOpen,
+        data,
+        FirstNode.NONE);
+  }
 
   /// Copies the data.
   public ConfigMapView {

@@ -7,13 +7,22 @@ import java.util.List;
 /// @param cordonClaims other field managers that own `spec.unschedulable`, sorted
 /// @param ownTaint whether the operator added the current runtime-required taint
 /// @param scaleDown the autoscalers' do-not-remove annotations
-public record NodeMarks(List<String> cordonClaims, boolean ownTaint, ScaleDown scaleDown) {
+/// @param unverified the MaintenancePolicies whose health checks and soak the node has yet to pass
+public record NodeMarks(
+    List<String> cordonClaims, boolean ownTaint, ScaleDown scaleDown, List<String> unverified) {
+
+  /// The marks of a node that awaits no health check.
+  public NodeMarks(List<String> cordonClaims, boolean ownTaint, ScaleDown scaleDown) {
+    this(cordonClaims, ownTaint, scaleDown, List.of());
+  }
+
   /// A node that nobody has marked.
   public static final NodeMarks NONE = new NodeMarks(List.of(), false, ScaleDown.NONE);
 
   /// Copies the names.
   public NodeMarks {
     cordonClaims = List.copyOf(cordonClaims);
+    unverified = List.copyOf(unverified);
   }
 
   /// The annotations that keep autoscalers from removing a node.

@@ -6,6 +6,7 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /// What a node carries of one NodeWright in its annotations and labels. Texts are as stored, so
 /// that a write can name what it was decided on; an absent one is [#ABSENT].
@@ -20,6 +21,9 @@ import java.util.Optional;
 /// @param drainBlockedText annotation `drainBlocked_<nw>`
 /// @param rebootedText annotation `rebooted_<nw>`
 /// @param drainBlocked annotation `drainBlocked_<nw>`, read; empty when absent or unreadable
+/// @param managed annotation `managed_<nw>`: what the host has of each package, which survives a
+///   reset
+/// @param rollout annotation `rollout_<nw>`
 public record NodeRecord(
     NodeState state,
     String stateText,
@@ -30,7 +34,36 @@ public record NodeRecord(
     String drainStartText,
     String drainBlockedText,
     String rebootedText,
-    List<DrainBlocker> drainBlocked) {
+    List<DrainBlocker> drainBlocked,
+    Parsed<NodeState> managed,
+    Parsed<RolloutRecord> rollout) {
+
+  /// A record without `managed_<nw>` and `rollout_<nw>`.
+  public NodeRecord(
+      NodeState state,
+      String stateText,
+      String statusText,
+      String statusLabel,
+      String versionText,
+      String cordonText,
+      String drainStartText,
+      String drainBlockedText,
+      String rebootedText,
+      List<DrainBlocker> drainBlocked) {
+    this(
+        state,
+        stateText,
+        statusText,
+        statusLabel,
+        versionText,
+        cordonText,
+        drainStartText,
+        drainBlockedText,
+        rebootedText,
+        drainBlocked,
+        new Parsed<>(ABSENT, NodeState.EMPTY),
+        new Parsed<>(ABSENT, RolloutRecord.NONE));
+  }
 
   /// Copies the blockers.
   public NodeRecord {
@@ -77,6 +110,16 @@ public record NodeRecord(
   /// Whether any of our keys for the NodeWright is there.
   public boolean touched() {
     return !equals(NONE);
+  }
+
+  /// The readable records of `nodeState_<nw>`, including history.
+  public SortedMap<PackageRef, PackageRecord> entries() {
+    return NodeState.entriesOf(state);
+  }
+
+  /// The readable records of `managed_<nw>`.
+  public SortedMap<PackageRef, PackageRecord> managedEntries() {
+    return NodeState.entriesOf(managed.value());
   }
 
   /// The readable record of that package; empty when absent or unreadable.

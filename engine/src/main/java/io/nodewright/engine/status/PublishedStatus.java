@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// `status` of a NodeWright: what is stored, or what is to be stored. Everything but the memory of
-/// batches, boot ids and config changes is a published result and never an input.
+/// `status` of a NodeWright. It is a report, except that batch membership and batch state are read
+/// back. If they are lost, they are rebuilt from the Nodes.
 ///
 /// @param status the roll-up; [Status#UNKNOWN] before the first pass
 /// @param present whether any status was stored yet
@@ -24,9 +24,9 @@ import java.util.SortedMap;
 /// @param conditions by type, bare ones before their twins
 /// @param nodePriority members and when they were picked; memory
 /// @param nodeOrderOffset entries that have left `nodePriority`; memory
-/// @param nodeOrder pinned order of each member; memory
-/// @param nodeBootIds boot id last handled; memory
-/// @param configUpdates changed config keys by package; memory
+/// @param nodeOrder each member's `SKYHOOK_NODE_ORDER`, or its position until it starts
+/// @param nodeBootIds boot id last handled
+/// @param configUpdates by package, the config keys that some node has yet to run or interrupt for
 /// @param compartments by name; their batch state is memory
 public record PublishedStatus(
     Status status,
@@ -128,9 +128,7 @@ public record PublishedStatus(
   /// count, because each reconcile drops them again.
   public boolean changesScheduling(PublishedStatus before) {
     return gained(before.nodePriority, nodePriority)
-        || gained(before.nodeOrder, nodeOrder)
         || droppedWaitingMember(before)
-        || !before.configUpdates.equals(configUpdates)
         || !before.packageList.equals(packageList)
         || !before.batches().equals(batches());
   }

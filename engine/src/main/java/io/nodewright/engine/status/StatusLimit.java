@@ -68,6 +68,9 @@ public record StatusLimit(int bytes) {
   }
 
   /// The bytes that batch membership can take without displacing these boot IDs.
+  ///
+  /// @deprecated boot IDs are stored on the Nodes, and need no room in the status
+  @Deprecated
   public long roomBeside(SortedMap<String, String> bootIds) {
     // Nodes that join during a batch need room too.
     return Math.max(MIN_MEMBER_BYTES, (bytes - size(bootIds, id -> id.length() + 2)) * 3 / 4);

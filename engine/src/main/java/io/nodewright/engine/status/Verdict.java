@@ -60,6 +60,7 @@ public record Verdict(
     WAITS_FOR_INTERRUPT("Interrupt", Severity.ROUTINE),
     CONFIG_CHANGE_HELD("ConfigHeld", Severity.ROUTINE),
     CONFIG_CHANGE_OPENING("ConfigChanging", Severity.NONE),
+    /// No longer reported: an uninstall removes whichever version is installed.
     UNINSTALL_SUPERSEDED("UninstallVersionChanged", Severity.BLOCKED),
     RECORD_TOO_LARGE("NodeStateTooLarge", Severity.BLOCKED),
     REBOOTED("Rebooted", Severity.ROUTINE),

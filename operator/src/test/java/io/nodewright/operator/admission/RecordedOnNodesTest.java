@@ -21,10 +21,21 @@ class RecordedOnNodesTest {
       new RecordedOnNodes(() -> List.of(node("in", "a"), node("out", "b")));
 
   @Test
-  @DisplayName("V23 V25 the copies in the status count, as long as it lists each selected node")
-  void copies() {
-    assertEquals(List.of("in"), recorded.apply(stored("0/1", "foo")).nodesWith(FOO));
-    assertEquals(List.of(), recorded.apply(stored("0/1", "bar")).nodesWith(FOO));
+  void theNodesOutrankTheStatus() {
+    assertEquals(List.of("in"), recorded.apply(stored("0/1", "bar")).nodesWith(FOO));
+  }
+
+  @Test
+  void theStatusStandsInForNodesThatHaveNotBeenSeen() {
+    assertEquals(
+        List.of("in"), new RecordedOnNodes(List::of).apply(stored("0/1", "foo")).nodesWith(FOO));
+  }
+
+  @Test
+  void aLostStatusHidesNoPackage() {
+    NodeWright lost = stored("0/1", "foo");
+    lost.setStatus(null);
+    assertEquals(List.of("in"), recorded.apply(lost).nodesWith(FOO));
   }
 
   @Test

@@ -9,7 +9,6 @@ import io.nodewright.api.Names;
 import io.nodewright.api.node.NodeStates;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.Absent;
-import io.nodewright.engine.configgate.GateNode;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -331,7 +330,7 @@ public final class ClusterState {
       entries(after, nodeWright)
           .forEach(
               (ref, entry) -> {
-                if (GateNode.usesConfig(entry.stage())) {
+                if (!entry.stage().before(Stage.CONFIG)) {
                   Adopted by = new Adopted(nodeWright, ref, after.getMetadata().getName());
                   adopted.put(by, entry);
                   vouched.add(by);
@@ -435,7 +434,7 @@ public final class ClusterState {
         nodes.forEach(
             (name, node) -> {
               PackageRecord entry = entries(node, nodeWright.name()).get(spec.ref());
-              boolean configured = entry != null && GateNode.usesConfig(entry.stage());
+              boolean configured = entry != null && !entry.stage().before(Stage.CONFIG);
               if (configured && (appears || maySeemOutside(nodeWright, node, change.at()))) {
                 adopted.put(new Adopted(nodeWright.name(), spec.ref(), name), entry);
               }

@@ -18,7 +18,6 @@ import io.nodewright.engine.rollout.RolloutStep;
 import io.nodewright.engine.rollout.Strategy;
 import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.status.PublishedStatus;
-import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.StatusLimit;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
@@ -35,7 +34,7 @@ public final class Batches {
       new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "waiting for its batch", "");
   private static final Held ADMITTED =
       new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "admitted to the current batch", "");
-  private static final Slot IDLE = new Slot(false, false, 0, Holds.NONE.and(QUEUED));
+  private static final Slot IDLE = new Slot(false, false, Holds.NONE.and(QUEUED));
 
   private final ReconcileContext context;
 
@@ -63,12 +62,13 @@ public final class Batches {
         context.heldByPolicy()
             ? RolloutStep.standing(remembered())
             : Rollout.step(
-                withoutDisplaced(remembered(), scope, nodes),
+                withoutDisplaced(
+                    FailedBatches.restore(remembered(), scope, compartments, nodes), scope, nodes),
                 compartments,
                 nodes,
                 scope.selection(),
                 departed,
-                roomForMembers(scope),
+                StatusLimit.MAX_MEMBER_BYTES,
                 context.view().deleting(),
                 context.now());
     this.running = nodes.placesOfNames(step.running());
@@ -112,16 +112,6 @@ public final class Batches {
         .toList();
   }
 
-  /// Members cannot be omitted from the status, and must not displace boot IDs that are needed.
-  private static long roomForMembers(Scope scope) {
-    if (!scope.context().settings().reapplyOnReboot()) {
-      return StatusLimit.MAX_MEMBER_BYTES;
-    }
-    ByName.Builder<String> bootIds = new ByName.Builder<>(scope.nodes());
-    scope.nodes().forEach((name, node) -> bootIds.add(name, node.node().bootId()));
-    return StatusLimit.DEFAULT.roomBeside(bootIds.build());
-  }
-
   private void holdIfStopped(String compartment, BatchState batch) {
     if (batch.shouldStop() && !context.view().deleting()) {
       String cause =
@@ -151,20 +141,18 @@ public final class Batches {
   public Slot slot(int position, NodeContext node) {
     Holds holds = checked.get(position);
     if (running.get(position) && node.member()) {
-      // Without a node order, members that wait for a MaintenancePolicy can share one plan.
+      // Members that wait for a MaintenancePolicy can share one plan.
       boolean queued = !holds.open() && MaintenanceCheck.among(holds) && !node.unfinishedJob();
-      return new Slot(!queued, false, queued ? 0 : step.membership().orderOf(node.name()), holds);
+      return new Slot(!queued, false, holds);
     }
     if (admitted.get(position)) {
-      return new Slot(false, true, 0, holds.and(ADMITTED));
+      return new Slot(false, true, holds.and(ADMITTED));
     }
     Held held =
         compartmentHolds.isEmpty() || context.heldByPolicy()
             ? QUEUED
             : compartmentHolds.getOrDefault(step.compartmentOf().value(position), QUEUED);
-    return holds == Holds.NONE && held == QUEUED
-        ? IDLE
-        : new Slot(false, false, 0, holds.and(held));
+    return holds == Holds.NONE && held == QUEUED ? IDLE : new Slot(false, false, holds.and(held));
   }
 
   public Compartments compartments() {
@@ -239,11 +227,10 @@ public final class Batches {
     };
   }
 
-  /// What is to be remembered, given the roll-up of this reconcile: a complete NodeWright remembers
-  /// no batches. The last batch is evaluated first, by the reconcile that sees its nodes stored as
-  /// complete.
-  public Membership membership(Status status) {
-    boolean over = status == Status.COMPLETE && step.membership().pickedAt().isEmpty();
+  /// What to store. Batches start over once every node has settled, so that a held edit begins with
+  /// the first batch. The last batch is evaluated before that.
+  public Membership membership(boolean everyNodeSettled) {
+    boolean over = everyNodeSettled && step.membership().pickedAt().isEmpty();
     return over && resets() ? step.membership().withBatchesReset() : step.membership();
   }
 }

@@ -147,7 +147,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
   }
 
   private static boolean readyToStart(NodeContext node, List<AdmissionCheck> earlier) {
-    return !node.complete() && idle(node) && Holds.of(node, earlier).open();
+    return !node.settled() && idle(node) && Holds.of(node, earlier).open();
   }
 
   private static boolean idle(NodeContext node) {
@@ -207,6 +207,6 @@ public final class MaintenanceCheck implements AdmissionCheck {
   private static boolean finishedHere(NodeContext earlier) {
     NodeWrightView view = earlier.context().view();
     return !view.paused()
-        && (view.disabled() || earlier.complete() || RolloutNodes.leftAlone(earlier));
+        && (view.disabled() || earlier.settled() || RolloutNodes.leftAlone(earlier));
   }
 }

@@ -48,7 +48,7 @@ public final class RolloutNodes {
   }
 
   private static Outcome outcome(NodeContext node) {
-    if (node.complete() || deletionFinished(node)) {
+    if (node.settled() || deletionFinished(node)) {
       return Outcome.COMPLETE;
     }
 

@@ -4,13 +4,11 @@ package io.nodewright.engine.internal.admission;
 ///
 /// @param running whether its batch lets it run
 /// @param admittedNow whether it joined a batch in this reconcile, which is not stored yet
-/// @param nodeOrder its `SKYHOOK_NODE_ORDER` if it is running, otherwise 0
 /// @param holds of the checks and of its batch
 /// @param throttled whether its writes are postponed by the [StartLimit]
-public record Slot(
-    boolean running, boolean admittedNow, int nodeOrder, Holds holds, boolean throttled) {
+public record Slot(boolean running, boolean admittedNow, Holds holds, boolean throttled) {
 
-  Slot(boolean running, boolean admittedNow, int nodeOrder, Holds holds) {
-    this(running, admittedNow, nodeOrder, holds, false);
+  Slot(boolean running, boolean admittedNow, Holds holds) {
+    this(running, admittedNow, holds, false);
   }
 }

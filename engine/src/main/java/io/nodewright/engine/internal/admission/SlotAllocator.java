@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -33,6 +34,7 @@ public final class SlotAllocator {
   private final Instant now;
   private final List<Account> accounts = new ArrayList<>();
   private final SortedSet<String> granted = new TreeSet<>();
+  private final SortedMap<String, List<String>> unverified = new TreeMap<>();
   private long lastTurn;
 
   private record Account(PolicyLedger ledger, SortedMap<String, Long> turns) {}
@@ -55,11 +57,29 @@ public final class SlotAllocator {
         .forEach((name, view) -> nodeWrights.put(name, new ReconcileContext(seen, view, now)));
     for (MaintenancePolicyView policy : seen.maintenancePolicies().values()) {
       HealthFacts facts = health.getOrDefault(policy.name(), HealthFacts.PASSING);
-      var slots = new SlotLifecycle(policy, facts, seen, nodeWrights, now).advance();
+      SlotLifecycle lifecycle = new SlotLifecycle(policy, facts, seen, nodeWrights, now);
+      SortedMap<String, MaintenanceSlot> slots = lifecycle.advance();
+      slots.forEach(
+          (node, slot) -> {
+            if (slot.returned()) {
+              mark(node, policy.name(), !lifecycle.verified().contains(node));
+            }
+          });
       SortedMap<String, Long> turns = new TreeMap<>(policy.status().turns());
       turns.keySet().retainAll(nodeWrights.keySet());
       lastTurn = turns.values().stream().reduce(lastTurn, Math::max);
       accounts.add(new Account(new PolicyLedger(policy, slots, facts.failure(), seen, now), turns));
+    }
+  }
+
+  /// Makes a returned node's `unverified` annotation name the policy, or not.
+  private void mark(String name, String policy, boolean pending) {
+    List<String> stored = Objects.requireNonNull(seen.nodes().get(name)).marks().unverified();
+    if (stored.contains(policy) != pending) {
+      Stream<String> others =
+          unverified.getOrDefault(name, stored).stream().filter(each -> !each.equals(policy));
+      unverified.put(
+          name, (pending ? Stream.concat(others, Stream.of(policy)) : others).sorted().toList());
     }
   }
 
@@ -135,7 +155,7 @@ public final class SlotAllocator {
 
   private Allocation result() {
     List<MaintenancePolicyView> updates = new ArrayList<>();
-    SortedSet<String> confirm = new TreeSet<>();
+    SortedSet<String> confirm = new TreeSet<>(unverified.keySet());
     NavigableSet<Instant> deadlines = new TreeSet<>(List.of(Instant.MAX));
     for (Account account : accounts) {
       MaintenancePolicyView policy = account.ledger().policy();
@@ -152,7 +172,8 @@ public final class SlotAllocator {
             .forEach(confirm::add);
       }
     }
-    return new Allocation(updates, List.copyOf(confirm), deadlines.tailSet(now, false).first());
+    return new Allocation(
+        updates, List.copyOf(confirm), deadlines.tailSet(now, false).first(), unverified);
   }
 
   /// A stale view of a node must not free its slot, start its soak or exempt it from the budget.

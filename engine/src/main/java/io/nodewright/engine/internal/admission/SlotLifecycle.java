@@ -15,7 +15,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Advances one policy's slots from what the nodes show, so that no missed event can leak one.
 final class SlotLifecycle {
@@ -27,6 +29,7 @@ final class SlotLifecycle {
   private final FleetSnapshot seen;
   private final SortedMap<String, ReconcileContext> nodeWrights;
   private final Instant now;
+  private final SortedSet<String> verified = new TreeSet<>();
 
   SlotLifecycle(
       MaintenancePolicyView policy,
@@ -56,18 +59,46 @@ final class SlotLifecycle {
                     .flatMap(node -> advance(node, slot))
                     .ifPresent(next -> slots.put(name, next)));
     for (NodeView node : seen.nodes().values()) {
-      if (node.unschedulable()
-          && slots.size() < MaintenanceStatus.MAX_SLOTS
+      if (slots.size() < MaintenanceStatus.MAX_SLOTS
           && !slots.containsKey(node.name())
-          && governs(node)
-          && !DisruptiveWork.exempt(node, seen.settings())) {
-        user(node)
-            .ifPresent(
-                user ->
-                    slots.put(node.name(), inUse(user, claim(user.context().name(), false, now))));
+          && !node.ignored()) {
+        missingSlot(node).ifPresent(slot -> slots.put(node.name(), slot));
       }
     }
     return slots;
+  }
+
+  /// The nodes that have passed this policy's checks and soak, and are still marked as unverified.
+  SortedSet<String> verified() {
+    return verified;
+  }
+
+  /// The slot of a node that is disrupted without one, because the policy is new or lost its
+  /// status.
+  private Optional<MaintenanceSlot> missingSlot(NodeView node) {
+    if (node.unschedulable() && governs(node)) {
+      Optional<NodeContext> user = user(node);
+      if (user.isPresent()) {
+        return Optional.of(
+            inUse(user.get(), claim(user.get().context().name(), unverified(node), now)));
+      }
+    }
+    // A leftover cordon annotation would count the slot as permission to cordon again.
+    if (unverified(node) && user(node).isEmpty()) {
+      String nodeWright = node.records().isEmpty() ? "" : node.records().firstKey();
+      return Optional.of(revoke(claim(nodeWright, true, now), now));
+    }
+    // A cordon for a slot in the lost status may be in flight.
+    String writer = seen.busyNodes().get(node.name());
+    return writer == null || !policy.status().conditions().isEmpty() || !governs(node)
+        ? Optional.empty()
+        : on(node, writer)
+            .filter(each -> each.drain().needed() && each.member())
+            .map(_ -> revoke(claim(writer, false, now), now));
+  }
+
+  private boolean unverified(NodeView node) {
+    return node.marks().unverified().contains(policy.name());
   }
 
   private Optional<MaintenanceSlot> advance(NodeView node, MaintenanceSlot slot) {
@@ -79,7 +110,7 @@ final class SlotLifecycle {
     return switch (slot.phase()) {
       // The work may have begun and ended since the last allocation.
       case CLAIMED ->
-          owner.filter(NodeContext::complete).isPresent() ? verify(node, slot) : Optional.of(slot);
+          owner.filter(NodeContext::settled).isPresent() ? verify(node, slot) : Optional.of(slot);
       case WORKING ->
           owner.filter(NodeContext::unfinishedJob).isPresent()
               ? Optional.of(slot)
@@ -88,25 +119,22 @@ final class SlotLifecycle {
         if (now.isBefore(expiry(policy, slot)) || seen.busyNodes().containsKey(node.name())) {
           yield Optional.of(slot);
         }
-        yield slot.disrupted() ? verify(node, slot) : Optional.empty();
+        yield slot.disrupted() || unverified(node) ? verify(node, slot) : Optional.empty();
       }
       case UNHEALTHY, SOAKING -> verify(node, slot);
     };
   }
 
-  /// The ignore label is how users give up a node's slot.
   private boolean governs(NodeView node) {
-    return !node.ignored() && policy.spec().nodeSelector().matches(node.labels());
+    return policy.spec().nodeSelector().matches(node.labels())
+        && !DisruptiveWork.exempt(node, seen.settings());
   }
 
   /// The NodeWright that has the node cordoned, or is working under someone else's cordon.
   private Optional<NodeContext> user(NodeView node) {
     return node.records().keySet().stream()
         .flatMap(name -> on(node, name).stream())
-        .filter(
-            each ->
-                each.record().cordons()
-                    || (node.unschedulable() && each.member() && DisruptiveWork.begun(each)))
+        .filter(each -> each.record().cordons() || DisruptiveWork.begun(each))
         .findFirst();
   }
 
@@ -124,17 +152,21 @@ final class SlotLifecycle {
   }
 
   private Optional<MaintenanceSlot> verify(NodeView node, MaintenanceSlot slot) {
-    if (policy.override().activeAt(now)) {
-      return Optional.empty();
-    }
     String failure =
         node.ready() ? health.nodeFailures().getOrDefault(node.name(), "") : "NotReady";
     MaintenanceSlot next =
         enter(slot, failure.isEmpty() ? Phase.SOAKING : Phase.UNHEALTHY, failure);
     // An invalid spec may have lost its soak time or a check.
-    return now.isBefore(expiry(policy, next)) || !policy.problems().isEmpty()
-        ? Optional.of(next)
-        : Optional.empty();
+    boolean waits = now.isBefore(expiry(policy, next)) || !policy.problems().isEmpty();
+    if (waits && !policy.override().activeAt(now)) {
+      return Optional.of(next);
+    }
+    if (!unverified(node)) {
+      return Optional.empty();
+    }
+    // The slot outlasts the mark, or the mark would be taken for that of a lost slot.
+    verified.add(node.name());
+    return Optional.of(next);
   }
 
   private MaintenanceSlot enter(MaintenanceSlot slot, Phase phase, String message) {

@@ -42,7 +42,6 @@ public final class StartLimit {
     return new Slot(
         false,
         slot.admittedNow(),
-        0,
         slot.running() ? slot.holds().and(THROTTLED) : slot.holds(),
         true);
   }
@@ -64,7 +63,7 @@ public final class StartLimit {
   }
 
   private static boolean limited(NodeContext node, Slot slot) {
-    if (node.complete()
+    if ((node.complete() && node.record().managed().present())
         || node.record().cordons()
         || node.unfinishedJob()
         || !(node.taintStep() instanceof TaintStep.Leave)) {

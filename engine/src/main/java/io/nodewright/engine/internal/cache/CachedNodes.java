@@ -1,8 +1,10 @@
 package io.nodewright.engine.internal.cache;
 
+import io.nodewright.engine.internal.facts.PackageTargets;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.NodeWrightSpec;
@@ -10,6 +12,7 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The node plans that one NodeWright's previous reconcile left for reuse.
@@ -48,8 +51,9 @@ final class CachedNodes {
       NodeWrightSpec spec,
       List<String> specProblems,
       boolean policyMissing,
-      SortedMap<String, List<String>> changedKeys,
+      PackageTargets targets,
       SortedMap<PackageRef, ConfigMapView> configMaps,
+      SortedMap<String, LabelSelector> maintenancePolicies,
       EngineSettings settings) {
 
     static Basis of(ReconcileContext context) {
@@ -63,9 +67,19 @@ final class CachedNodes {
           view.spec(),
           view.specProblems(),
           context.policyMissing(),
-          context.changedKeys(),
+          context.targets(),
           context.configMaps(),
+          selectors(context),
           context.settings());
+    }
+
+    private static SortedMap<String, LabelSelector> selectors(ReconcileContext context) {
+      SortedMap<String, LabelSelector> selectors = new TreeMap<>();
+      context
+          .seen()
+          .maintenancePolicies()
+          .forEach((name, policy) -> selectors.put(name, policy.spec().nodeSelector()));
+      return selectors;
     }
   }
 }

@@ -9,10 +9,10 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.index.NodeIndex;
-import io.nodewright.engine.internal.plan.ConfigGates;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.PlannedNode;
+import io.nodewright.engine.internal.plan.SharedState;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.names.Cursor;
 import io.nodewright.engine.ordering.OrderGate;
@@ -96,7 +96,7 @@ public final class CachingPlanner {
 
   /// Plans every node and adds its wait reasons to `verdicts`.
   public NodePlans plan(
-      Batches batches, StartLimit limit, ConfigGates gates, Verdicts.Builder verdicts) {
+      Batches batches, StartLimit limit, SharedState shared, Verdicts.Builder verdicts) {
     ByName.Builder<NodePlan> plans = new ByName.Builder<>(scope.nodes());
     ByName.Builder<CachedNode> reusable = new ByName.Builder<>(0);
     List<PlannedNode> individual = new ArrayList<>();
@@ -104,9 +104,10 @@ public final class CachingPlanner {
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
       Slot slot = limit.apply(entry.node(), batches.slot(i, entry.node()));
-      NodePlan plan = entry.shared() == null ? null : entry.shared().plan(slot, gates).orElse(null);
+      NodePlan plan =
+          entry.shared() == null ? null : entry.shared().plan(slot, shared).orElse(null);
       if (plan == null) {
-        plan = planIndividually(entry, slot, gates, reusable);
+        plan = planIndividually(entry, slot, shared, reusable);
         individual.add(new PlannedNode(entry.node(), slot.holds(), plan));
       }
       if (plan.actions().isPresent()) {
@@ -121,13 +122,13 @@ public final class CachingPlanner {
   }
 
   private static NodePlan planIndividually(
-      Entry entry, Slot slot, ConfigGates gates, ByName.Builder<CachedNode> reusable) {
+      Entry entry, Slot slot, SharedState shared, ByName.Builder<CachedNode> reusable) {
     NodeContext node = entry.node();
     CachedNode cached = entry.cached();
-    if (cached == null || !gates.idle() || !cached.slot().equals(slot)) {
-      cached = CachedNode.of(node, entry.rollout(), slot, NodePlan.of(node, slot, gates));
+    if (cached == null || !shared.gates().idle() || !cached.slot().equals(slot)) {
+      cached = CachedNode.of(node, entry.rollout(), slot, NodePlan.of(node, slot, shared));
     }
-    if (gates.idle() && CachedNode.reusable(node, cached.plan())) {
+    if (shared.gates().idle() && CachedNode.reusable(node, cached.plan())) {
       reusable.add(node.name(), cached);
     }
     return cached.plan();

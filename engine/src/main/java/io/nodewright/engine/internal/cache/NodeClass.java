@@ -3,8 +3,8 @@ package io.nodewright.engine.internal.cache;
 import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.admission.Slot;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.plan.ConfigGates;
 import io.nodewright.engine.internal.plan.NodePlan;
+import io.nodewright.engine.internal.plan.SharedState;
 import io.nodewright.engine.rollout.RolloutNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ final class NodeClass {
   }
 
   /// The plan forevery member with this slot; empty if each needs its own.
-  Optional<NodePlan> plan(Slot slot, ConfigGates gates) {
+  Optional<NodePlan> plan(Slot slot, SharedState shared) {
     for (Variant variant : variants) {
       if (Objects.equals(variant.slot(), slot)) {
         return variant.plan();
@@ -47,7 +47,7 @@ final class NodeClass {
       return Optional.empty();
     }
     Optional<NodePlan> plan =
-        Optional.of(NodePlan.of(first, slot, gates))
+        Optional.of(NodePlan.of(first, slot, shared))
             .filter(each -> CachedNode.reusable(first, each));
     variants.add(new Variant(slot, plan));
     return plan;

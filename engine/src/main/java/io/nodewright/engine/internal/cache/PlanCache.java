@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.cache;
 
+import io.nodewright.engine.internal.facts.PackageTargets;
 import io.nodewright.engine.internal.facts.Predecessors;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.RuntimeGate;
 import io.nodewright.engine.internal.index.NodeIndex;
 import io.nodewright.engine.ordering.OrderGate;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -18,14 +18,14 @@ public final class PlanCache {
   private final SortedMap<String, CachedProgress> progress = new TreeMap<>();
   private @Nullable NodeIndex lastIndex;
 
-  private record CachedProgress(NodeWrightView of, Predecessors.Progress value) {
-    /// Any NodeWright can keep a new node out of scope, so nothing is reused while there is one.
-    boolean validFor(NodeWrightView view, NodeIndex index) {
+  private record CachedProgress(
+      NodeWrightView of, PackageTargets targets, Predecessors.Progress value) {
+
+    boolean validFor(NodeWrightView view, PackageTargets now, NodeIndex index) {
       return value.index().equals(index)
-          && !index.anyUntouched()
           && of.spec().equals(view.spec())
-          && of.deleting() == view.deleting()
-          && of.status().configUpdates().equals(view.status().configUpdates());
+          && of.specProblems().equals(view.specProblems())
+          && targets.equals(now);
     }
   }
 
@@ -37,15 +37,20 @@ public final class PlanCache {
     CachedNodes cached = nodes.computeIfAbsent(context.name(), _ -> new CachedNodes());
     cached.begin(CachedNodes.Basis.of(context), context.now());
     OrderGate order =
-        Predecessors.gate(
-            seen, context.view(), other -> progress(other, index, context.runtimeGate()));
+        Predecessors.gate(seen, context.view(), other -> progress(other, index, context));
     return new CachingPlanner(context, index, order, cached);
   }
 
-  private Predecessors.Progress progress(NodeWrightView view, NodeIndex index, RuntimeGate gate) {
+  private Predecessors.Progress progress(
+      NodeWrightView view, NodeIndex index, ReconcileContext context) {
+    PackageTargets targets = PackageTargets.of(context.seen(), view);
     CachedProgress cached = progress.get(view.name());
-    if (cached == null || !cached.validFor(view, index)) {
-      cached = new CachedProgress(view, Predecessors.progress(view, index, gate));
+    if (cached == null
+        || !cached.validFor(view, targets, index)
+        || context.settings().reapplyOnReboot()) {
+      cached =
+          new CachedProgress(
+              view, targets, Predecessors.progress(view, targets, index, context.runtimeGate()));
       progress.put(view.name(), cached);
     }
     return cached.value();

@@ -3,15 +3,16 @@ package io.nodewright.engine.internal.facts;
 import io.nodewright.engine.gate.RuntimeTaint;
 import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.lifecycle.Stage;
-import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.NodeView;
+import java.util.List;
 
 /// How far a NodeWright is with the work that MaintenancePolicies govern.
 public final class DisruptiveWork {
+
   private DisruptiveWork() {}
 
   /// Whether the node is not yet in service, because it has the runtime-required taint.
@@ -24,12 +25,12 @@ public final class DisruptiveWork {
 
   /// Whether the node needs a drain now, or will once a package's dependencies are complete.
   public static boolean ahead(NodeContext node) {
-    if (node.complete()) {
+    if (node.settled()) {
       return false;
     }
     ReconcileContext context = node.context();
     return node.drain().needed()
-        || context.packages().values().stream()
+        || node.packages().values().stream()
             .anyMatch(
                 spec ->
                     spec.interrupt() instanceof Interrupt.Of
@@ -38,28 +39,23 @@ public final class DisruptiveWork {
                         && !node.entries().containsKey(spec.ref()));
   }
 
-  /// Whether a package has started a stage that needs a drained node, and has not finished.
+  /// Whether a stage that needs a drained node has started under the present cordon. An open record
+  /// proves nothing, because a rerun or an uninstall opens it before the drain.
   public static boolean begun(NodeContext node) {
-    return node.entries().values().stream().anyMatch(entry -> begun(node, entry));
+    return node.node().unschedulable()
+        && (node.rollout().disrupting()
+            || node.ownJobs().stream().anyMatch(job -> disrupts(node, job)));
   }
 
-  private static boolean begun(NodeContext node, PackageRecord entry) {
-    PackageSpec spec = node.context().packages().get(entry.ref().name());
-    if (spec == null) {
-      return false;
-    }
-    if (entry.stage() == Stage.POST_INTERRUPT) {
-      return entry.state() != StageState.COMPLETE;
-    }
-    if (!OwedInterrupt.needsQuietNode(spec, entry, node.context().changedKeys(spec))) {
-      return false;
-    }
-    // A config change and an uninstall are recorded before the drain, so only a Job proves a start.
-    boolean recordedEarly =
-        entry.at(Stage.UNINSTALL, StageState.IN_PROGRESS)
-            || (entry.at(Stage.CONFIG, StageState.IN_PROGRESS) && !entry.interruptPending());
-    return !recordedEarly
-        || node.ownJobs().stream()
-            .anyMatch(job -> job.key().ref().equals(entry.ref()) && !job.processed());
+  private static boolean disrupts(NodeContext node, JobFacts job) {
+    PackageSpec spec = node.packages().get(job.key().ref().name());
+    PackageRecord entry = node.entries().get(job.key().ref());
+    return !job.processed()
+        && !job.suspended()
+        && spec != null
+        && entry != null
+        && entry.stage() == job.key().stage()
+        && !entry.configOutdated(spec)
+        && OwedInterrupt.needsQuietNode(spec, entry, List.of());
   }
 }

@@ -44,8 +44,8 @@ public final class DrainReadiness {
     this.node = node;
     this.context = node.context();
     this.gated =
-        context.mayInterrupt() && !node.complete() && node.unreadable().isEmpty()
-            ? context.packages().values().stream().filter(this::needsDrain).toList()
+        context.mayInterrupt() && !node.settled() && node.unreadable().isEmpty()
+            ? node.packages().values().stream().filter(this::needsDrain).toList()
             : List.of();
   }
 
@@ -126,7 +126,7 @@ public final class DrainReadiness {
   private boolean owesReboot(PackageSpec spec) {
     PackageRecord entry = node.entries().get(spec.ref());
     return entry != null
-        && OwedInterrupt.of(spec, entry, context.changedKeys(spec)) instanceof Interrupt.Of owed
+        && OwedInterrupt.of(spec, entry, node.changedKeys(spec)) instanceof Interrupt.Of owed
         && owed.type() == Interrupt.Type.REBOOT;
   }
 
@@ -158,7 +158,7 @@ public final class DrainReadiness {
             node.entries(),
             entry.flatMap(record -> FailedStages.mark(node, record)).isPresent(),
             context.uninstalls(spec),
-            context.changedKeys(spec));
+            node.changedKeys(spec));
     return switch (next) {
       case NextStage.Nothing _, NextStage.TimedOut _, NextStage.Remove _ -> false;
       case NextStage.Begin(PackageRecord record) -> needsDrain(spec, record);
@@ -170,7 +170,7 @@ public final class DrainReadiness {
   }
 
   private boolean needsDrain(PackageSpec spec, PackageRecord record) {
-    return OwedInterrupt.needsQuietNode(spec, record, context.changedKeys(spec))
+    return OwedInterrupt.needsQuietNode(spec, record, node.changedKeys(spec))
         && runnable(spec, record)
         && fits(record)
         && context.configMapRefusal(spec.ref()).isEmpty(); // it could not begin
@@ -196,15 +196,14 @@ public final class DrainReadiness {
   private boolean runnable(PackageSpec spec, PackageRecord record) {
     if (record.stage().inUninstallLane()) {
       return DependencyGraph.dependentsToGoFirst(
-              spec, context.packages(), node.entries(), context.view().deleting())
+              spec, node.packages(), node.entries(), context.view().deleting())
           .isEmpty();
     }
     if (context.view().deleting()) {
       return PackageProgress.mustEnd(node.entries(), record, context.uninstalls(spec));
     }
     return !context.graph().cyclic().contains(spec.name())
-        && DependencyGraph.notDone(
-                spec, context.packages(), node.entries(), context.changedKeys(), false)
+        && DependencyGraph.notDone(spec, node.packages(), node.entries(), node.changedKeys(), false)
             .isEmpty();
   }
 

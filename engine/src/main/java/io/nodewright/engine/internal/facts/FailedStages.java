@@ -3,7 +3,6 @@ package io.nodewright.engine.internal.facts;
 import io.nodewright.engine.interrupt.InterruptResult;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
-import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -40,8 +39,7 @@ public final class FailedStages {
   }
 
   /// Whether the node is timed out by them: some active package is, and is not about to leave that
-  /// by its uninstall, since another version ran meanwhile, or since its Job is not what the spec
-  /// asks for now and its stage begins again.
+  /// by its uninstall, or because its config or Job is outdated and the stage begins again.
   ///
   /// @param entries the node's record as stored, or as it will be
   public static boolean timeOut(NodeContext node, Map<PackageRef, PackageRecord> entries) {
@@ -49,11 +47,11 @@ public final class FailedStages {
       return false; // a failed Job is what tells
     }
     ReconcileContext context = node.context();
-    for (PackageSpec spec : context.packages().values()) {
+    for (PackageSpec spec : node.packages().values()) {
       PackageRecord entry = entries.get(spec.ref());
       if (entry != null
           && stay(node, entry)
-          && !PackageProgress.ranSince(spec, entries)
+          && !entry.configOutdated(spec)
           && (!context.uninstalls(spec) || entry.inUninstallCycle())) {
         return true;
       }

@@ -13,6 +13,7 @@ import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.Refusal;
+import io.nodewright.engine.snapshot.RolloutRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -75,8 +76,8 @@ public final class NodeContext {
     return !busy()
         && !context.refusedOn(name())
         && !context.metadataStale(name())
-        && (!context.mayHaveProtectedPods(name()) || complete())
-        && !(context.settings().reapplyOnReboot() && Reboot.rebooted(context.view(), node()))
+        && (!context.mayHaveProtectedPods(name()) || settled())
+        && !(context.settings().reapplyOnReboot() && !rollout().bootId().equals(node.bootId()))
         && context.runtimeGate().step(node()) instanceof TaintStep.Leave;
   }
 
@@ -115,9 +116,33 @@ public final class NodeContext {
         .toList();
   }
 
-  /// Readable entries; empty when there are none or they cannot be read.
+  /// The current record of each package; none if the annotation cannot be read.
   public SortedMap<PackageRef, PackageRecord> entries() {
-    return facts().entries();
+    return facts().packages().entries();
+  }
+
+  /// The packages that this node works towards, by name.
+  public SortedMap<String, PackageSpec> packages() {
+    return facts().packages().specs();
+  }
+
+  /// What the host has of packages whose record was cleared, by name.
+  public SortedMap<String, PackageRecord> cleared() {
+    return facts().packages().cleared();
+  }
+
+  /// By package, the config keys whose interrupts are owed although no record shows them.
+  public SortedMap<String, List<String>> changedKeys() {
+    return facts().packages().changedKeys();
+  }
+
+  public List<String> changedKeys(PackageSpec spec) {
+    return changedKeys().getOrDefault(spec.name(), List.of());
+  }
+
+  /// Not among the shared facts, because it differs from node to node.
+  public RolloutRecord rollout() {
+    return node.record(context.name()).rollout().value();
   }
 
   public Optional<String> unreadable() {
@@ -139,9 +164,15 @@ public final class NodeContext {
     return facts().taintStep();
   }
 
-  /// Whether the stored record has every package complete.
+  /// Whether the host runs the spec.
   public boolean complete() {
-    return facts().complete();
+    return facts().packages().complete();
+  }
+
+  /// Whether nothing is left to run now. Such a node leaves its batch and is uncordoned, although
+  /// it is not complete while an edit is held.
+  public boolean settled() {
+    return facts().packages().settled();
   }
 
   /// Whether it is stored as a member.
@@ -177,7 +208,7 @@ public final class NodeContext {
 
   /// Whether that Job may stay as it is.
   public boolean keeps(JobFacts job) {
-    return JobFate.of(job, context.view().uid(), entries(), context.packages(), context::template)
+    return JobFate.of(job, context.view().uid(), entries(), packages(), context::template)
         instanceof JobFate.Keep;
   }
 
@@ -185,15 +216,10 @@ public final class NodeContext {
     return facts().unfinishedJob();
   }
 
-  /// Whether a package with uninstall enabled is recorded here: all that a deletion still has to do
-  /// on a node.
+  /// Whether the host has a package with uninstall enabled: all that a deletion has to do on a
+  /// node.
   public boolean uninstallWork() {
-    for (PackageSpec spec : context.packages().values()) {
-      if (spec.uninstallEnabled() && entries().containsKey(spec.ref())) {
-        return true;
-      }
-    }
-    return false;
+    return facts().packages().uninstallable();
   }
 
   Action.Subject asEventSubject() {

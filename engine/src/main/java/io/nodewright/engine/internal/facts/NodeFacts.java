@@ -3,7 +3,6 @@ package io.nodewright.engine.internal.facts;
 import io.nodewright.engine.gate.TaintStep;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
-import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -22,21 +21,19 @@ import java.util.SortedMap;
 /// The facts derived from a node's record, taints and Jobs.
 ///
 /// @param record of the NodeWright, as stored
-/// @param entries of the record; none when it cannot be read
+/// @param packages what the node has and has to run
 /// @param ownJobs the NodeWright's Jobs there
 /// @param unfinishedJob whether any of them is unfinished
 /// @param untolerated taints that keep the NodeWright off the node
 /// @param nameTaken a foreign object under the name of a Job or ConfigMap that the node still needs
-/// @param complete whether the stored record has every package complete
 /// @param taintStep what is done about the runtime-required taint
 public record NodeFacts(
     NodeRecord record,
-    SortedMap<PackageRef, PackageRecord> entries,
+    NodePackages packages,
     List<JobFacts> ownJobs,
     boolean unfinishedJob,
     List<Taint> untolerated,
     Optional<Refusal> nameTaken,
-    boolean complete,
     TaintStep taintStep) {
 
   /// Reads a node.
@@ -44,13 +41,14 @@ public record NodeFacts(
     ReconcileContext context = node.context();
     NodeView view = node.node();
     NodeRecord record = view.record(context.name());
-    SortedMap<PackageRef, PackageRecord> entries =
-        record.state() instanceof NodeState.Known(var known) ? known : Collections.emptySortedMap();
+    NodePackages packages =
+        NodePackages.of(
+            context.targets(), record, context.view().spec().nodeSelector().matches(view.labels()));
     List<JobFacts> ownJobs = own(node.jobs(), context.name());
     boolean unfinished = anyUnfinished(ownJobs);
     return new NodeFacts(
         record,
-        entries,
+        packages,
         ownJobs,
         unfinished,
         view.taints().isEmpty()
@@ -58,10 +56,9 @@ public record NodeFacts(
             : context
                 .tolerance()
                 .untolerated(
-                    view.taints(), node.member() && (unfinished || workBegun(context, entries))),
-        nameTaken(node, entries),
-        PackageProgress.nodeComplete(
-            record.state(), context.packages(), context.view().deleting(), context.changedKeys()),
+                    view.taints(),
+                    node.member() && (unfinished || workBegun(context, packages.entries()))),
+        nameTaken(node, packages),
         context.runtimeGate().step(view));
   }
 
@@ -100,8 +97,7 @@ public record NodeFacts(
     return false;
   }
 
-  private static Optional<Refusal> nameTaken(
-      NodeContext node, SortedMap<PackageRef, PackageRecord> entries) {
+  private static Optional<Refusal> nameTaken(NodeContext node, NodePackages packages) {
     ReconcileContext context = node.context();
     if (!context.refusedOn(node.name())) {
       return Optional.empty(); // nearly always
@@ -109,21 +105,20 @@ public record NodeFacts(
     return context.seen().refusals().values().stream()
         .filter(refusal -> refusal.kind() == Refusal.Kind.NAME_TAKEN)
         .filter(refusal -> refusal.key().nodeWright().equals(context.name()))
-        .filter(refusal -> needs(node, refusal.key(), entries))
+        .filter(refusal -> needs(node, refusal.key(), packages))
         .findFirst();
   }
 
   /// A package's own ConfigMap belongs to no node: those need it on which the package is not done.
-  private static boolean needs(
-      NodeContext node, JobKey key, SortedMap<PackageRef, PackageRecord> entries) {
-    ReconcileContext context = node.context();
+  private static boolean needs(NodeContext node, JobKey key, NodePackages packages) {
+    PackageSpec spec = packages.specs().get(key.ref().name());
+    boolean wanted = spec != null && spec.ref().equals(key.ref());
     if (key.node().equals(node.name())) {
-      return context.wants(key.ref()) || entries.containsKey(key.ref());
+      return wanted || packages.entries().containsKey(key.ref());
     }
-    PackageSpec spec = context.packages().get(key.ref().name());
     return key.node().isEmpty()
         && spec != null
-        && context.wants(key.ref())
-        && !PackageProgress.done(spec, entries, context.changedKeys(spec));
+        && wanted
+        && !PackageProgress.done(spec, packages.entries(), List.of());
   }
 }

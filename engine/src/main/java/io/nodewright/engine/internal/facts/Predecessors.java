@@ -3,8 +3,8 @@ package io.nodewright.engine.internal.facts;
 import io.nodewright.engine.internal.index.NodeIndex;
 import io.nodewright.engine.internal.index.NodeSignature;
 import io.nodewright.engine.internal.index.NodeSignatures;
+import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.NodeState;
-import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.names.Cursor;
@@ -49,8 +49,11 @@ public final class Predecessors {
 
   /// The same, and where the NodeWright holds others back. That depends on its record on the node
   /// alone, so it is asked once for all nodes that look alike.
-  public static Progress progress(NodeWrightView other, NodeIndex index, RuntimeGate runtimeGate) {
-    BitSet inScope = Scope.select(other, index, runtimeGate);
+  public static Progress progress(
+      NodeWrightView other, PackageTargets targets, NodeIndex index, RuntimeGate runtimeGate) {
+    // A new node that awaits its taint is incomplete too.
+    BitSet inScope = (BitSet) index.selected(other.spec().nodeSelector()).clone();
+    inScope.and(index.linux());
     NodeSignatures signatures = index.signatures(other.name());
     BitSet asked = new BitSet(signatures.count());
     BitSet holding = new BitSet(signatures.count());
@@ -59,9 +62,10 @@ public final class Predecessors {
       NodeSignature signature = signatures.at(place);
       if (!asked.get(signature.number())) {
         asked.set(signature.number());
-        holding.set(signature.number(), holdsBack(other, signature.record()));
+        holding.set(signature.number(), holdsBack(other, targets, signature.record()));
       }
-      if (holding.get(signature.number())) {
+      if (holding.get(signature.number())
+          || runtimeGate.reapplies(other, index.nodes().value(place))) {
         incomplete.set(place);
       }
     }
@@ -97,12 +101,12 @@ public final class Predecessors {
 
   /// Not complete there; one that is being deleted holds back only while it has uninstall work
   /// there, or a record that cannot be read may hide some.
-  private static boolean holdsBack(NodeWrightView other, NodeRecord record) {
-    if (other.deleting() && !mayUninstall(other, record)) {
-      return false;
+  private static boolean holdsBack(
+      NodeWrightView other, PackageTargets targets, NodeRecord record) {
+    if (other.deleting()) {
+      return mayUninstall(other, record);
     }
-    return !PackageProgress.nodeComplete(
-        record.state(), other.spec().packages(), other.deleting(), other.status().configUpdates());
+    return !other.specProblems().isEmpty() || !NodePackages.of(targets, record, true).complete();
   }
 
   public static boolean mayUninstall(NodeWrightView other, NodeRecord record) {
@@ -111,6 +115,7 @@ public final class Predecessors {
         .anyMatch(
             spec ->
                 record.state() instanceof NodeState.Unreadable
-                    || record.entry(spec.ref()).isPresent());
+                    || CurrentRecords.named(record.entries(), spec.name()).isPresent()
+                    || CurrentRecords.named(record.managedEntries(), spec.name()).isPresent());
   }
 }

@@ -3,10 +3,8 @@ package io.nodewright.engine.internal.facts;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.gate.TaintStep;
 import io.nodewright.engine.lifecycle.JobFacts;
-import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
-import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -43,29 +41,14 @@ public final class Reboot {
   }
 
   private boolean uninstalling() {
-    return uninstalling(node.context().view(), node.record())
+    return node.facts().packages().uninstalling()
         || node.ownJobs().stream()
             .anyMatch(job -> job.unfinished() && job.key().stage().inUninstallLane());
   }
 
-  /// Whether an uninstall has begun there that can come to its end: not one of a version that the
-  /// spec has no more, which is left over for people to clear.
-  static boolean uninstalling(NodeWrightView nodeWright, NodeRecord record) {
-    if (!(record.state() instanceof NodeState.Known(var entries))) {
-      return false;
-    }
-    for (PackageRecord entry : entries.values()) {
-      PackageSpec spec = nodeWright.spec().packages().get(entry.ref().name());
-      if (entry.inUninstallCycle() && spec != null && spec.ref().equals(entry.ref())) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /// Whether the node has another boot ID than the NodeWright handled last; a first sight is none.
   static boolean rebooted(NodeWrightView nodeWright, NodeView node) {
-    String handled = nodeWright.status().nodeBootIds().getOrDefault(node.name(), "");
+    String handled = handledBootId(nodeWright, node);
     return !handled.isEmpty() && !node.bootId().isEmpty() && !handled.equals(node.bootId());
   }
 
@@ -122,5 +105,13 @@ public final class Reboot {
     if (!stored.equals(NodeRecord.ABSENT)) {
       keys.add(key);
     }
+  }
+
+  /// Earlier operators kept it only in the status.
+  public static String handledBootId(NodeWrightView nodeWright, NodeView node) {
+    String recorded = node.record(nodeWright.name()).rollout().value().bootId();
+    return recorded.isEmpty()
+        ? nodeWright.status().nodeBootIds().getOrDefault(node.name(), "")
+        : recorded;
   }
 }

@@ -1,7 +1,6 @@
 package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.action.Action;
-import io.nodewright.engine.configgate.ConfigDigest;
 import io.nodewright.engine.lifecycle.DependencyGraph;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -40,9 +39,9 @@ public final class ReconcileContext {
   private final RuntimeGate runtimeGate;
   private final boolean mayInterrupt;
   private final SortedMap<PackageRef, ConfigMapView> configMaps = new TreeMap<>();
-  private final SortedMap<String, List<String>> changedKeys;
+  private final PackageTargets targets;
   private final boolean anyVersionChanged;
-  private final SortedMap<PackageRef, String> digests = new TreeMap<>();
+
   private final String packagesFingerprint;
   private final SortedSet<String> staleMetadata = new TreeSet<>();
   private final SortedSet<String> refusedOn = new TreeSet<>();
@@ -58,9 +57,8 @@ public final class ReconcileContext {
             seen.settings().legacyEnabled(),
             view.spec().additionalTolerations());
     this.runtimeGate = new RuntimeGate(seen);
-    SortedSet<String> changed = changedVersions(view);
-    this.anyVersionChanged = !changed.isEmpty();
-    this.changedKeys = changedKeys(view, changed);
+    this.anyVersionChanged = anyVersionChanged(view);
+    this.targets = PackageTargets.of(seen, view);
     this.packagesFingerprint =
         PackagesFingerprint.of(view.spec().packages().values(), seen.settings().agentImage());
     for (MetadataView map : seen.metadata().values()) {
@@ -123,25 +121,13 @@ public final class ReconcileContext {
     return runtimeGate;
   }
 
+  /// The spec's packages. Rules for one node use [NodeContext#packages].
   public SortedMap<String, PackageSpec> packages() {
     return view.spec().packages();
   }
 
-  /// Config keys whose change is being rolled out, by package. Those of packages that are gone from
-  /// the spec, or have another version than when they were stored, are forgotten.
-  public SortedMap<String, List<String>> changedKeys() {
-    return changedKeys;
-  }
-
-  private static SortedMap<String, List<String>> changedKeys(
-      NodeWrightView view, SortedSet<String> versionChanged) {
-    if (view.status().configUpdates().isEmpty()) {
-      return Collections.emptySortedMap(); // nearly always
-    }
-    SortedMap<String, List<String>> kept = new TreeMap<>(view.status().configUpdates());
-    kept.keySet().retainAll(view.spec().packages().keySet());
-    kept.keySet().removeAll(versionChanged);
-    return kept;
+  public PackageTargets targets() {
+    return targets;
   }
 
   /// Whether a package has another version than when the status was last written.
@@ -149,21 +135,15 @@ public final class ReconcileContext {
     return anyVersionChanged;
   }
 
-  /// Packages with another version than the stored list has.
-  private static SortedSet<String> changedVersions(NodeWrightView view) {
-    SortedSet<String> changed = new TreeSet<>();
+  private static boolean anyVersionChanged(NodeWrightView view) {
     for (String item : view.status().packageList().split(",", -1)) {
       int colon = item.indexOf(':');
       PackageSpec spec = colon < 0 ? null : view.spec().packages().get(item.substring(0, colon));
       if (spec != null && !item.substring(colon + 1).equals(spec.ref().version())) {
-        changed.add(spec.name());
+        return true;
       }
     }
-    return changed;
-  }
-
-  public List<String> changedKeys(PackageSpec spec) {
-    return changedKeys().getOrDefault(spec.name(), List.of());
+    return false;
   }
 
   /// Whether the node's ConfigMap is there and speaks of other packages, or another agent, than
@@ -235,12 +215,6 @@ public final class ReconcileContext {
     return configMap(spec.ref())
         .map(map -> (SortedSet<String>) new TreeSet<>(map.data().keySet()))
         .orElseGet(() -> new TreeSet<>(spec.configMap().keySet()));
-  }
-
-  /// The digest of the data that the package's ConfigMap holds, which must exist.
-  public String deliveredDigest(PackageSpec spec) {
-    return digests.computeIfAbsent(
-        spec.ref(), ref -> ConfigDigest.of(spec, configMap(ref).orElseThrow().data()));
   }
 
   /// Whether this is the first reconcile that publishes for the present generation.

@@ -3,7 +3,6 @@ package io.nodewright.engine.internal.facts;
 import io.nodewright.engine.gate.GatingNodeWright;
 import io.nodewright.engine.gate.RuntimeTaint;
 import io.nodewright.engine.gate.TaintStep;
-import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
@@ -11,6 +10,8 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// Decides about the runtime-required taint. It considers every NodeWright, so all reconciles
@@ -22,8 +23,11 @@ public final class RuntimeGate {
   private final RuntimeTaint taint;
   private final boolean reapplyOnReboot;
   private final List<NodeWrightView> required;
+  private final FleetSnapshot seen;
+  private final SortedMap<String, PackageTargets> targets = new TreeMap<>();
 
   RuntimeGate(FleetSnapshot seen) {
+    this.seen = seen;
     this.taint =
         new RuntimeTaint(seen.settings().runtimeRequiredTaint(), seen.settings().legacyEnabled());
     this.reapplyOnReboot = seen.settings().reapplyOnReboot();
@@ -83,6 +87,11 @@ public final class RuntimeGate {
   }
 
   private GatingNodeWright facts(NodeWrightView each, NodeView node) {
+    NodePackages packages =
+        NodePackages.of(
+            targets.computeIfAbsent(each.name(), _ -> PackageTargets.of(seen, each)),
+            node.record(each.name()),
+            true);
     return new GatingNodeWright(
         each.name(),
         each.spec().autoTaintNewNodes(),
@@ -90,13 +99,12 @@ public final class RuntimeGate {
         each.paused(),
         each.disabled(),
         each.deleting(),
-        PackageProgress.nodeComplete(
-            node.record(each.name()).state(),
-            each.spec().packages(),
-            each.deleting(),
-            each.status().configUpdates()),
-        reapplyOnReboot
-            && Reboot.rebooted(each, node)
-            && !Reboot.uninstalling(each, node.record(each.name())));
+        packages.complete() && each.specProblems().isEmpty(),
+        reapplyOnReboot && Reboot.rebooted(each, node) && !packages.uninstalling());
+  }
+
+  /// Whether the NodeWright has yet to reapply its packages after a reboot of the node.
+  boolean reapplies(NodeWrightView nodeWright, NodeView node) {
+    return reapplyOnReboot && !nodeWright.deleting() && Reboot.rebooted(nodeWright, node);
   }
 }

@@ -30,13 +30,20 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
         && record.drainStartText().equals(other.drainStartText())
         && record.drainBlockedText().equals(other.drainBlockedText())
         && record.rebootedText().equals(other.rebootedText())
-        && record.stateText().equals(other.stateText());
+        && record.stateText().equals(other.stateText())
+        && record.managed().text().equals(other.managed().text())
+        && record.rollout().value().disrupting() == other.rollout().value().disrupting()
+        && record.rollout().value().orderKept() == other.rollout().value().orderKept()
+        && record.rollout().value().bootId().isEmpty()
+            == other.rollout().value().bootId().isEmpty();
   }
 
   /// Whether the node's record can be read and tells of no cordon, drain or reboot.
   public boolean ordinary() {
     return record.state() instanceof NodeState.Known
         && !record.cordons()
+        && !record.rollout().value().disrupting()
+        && !record.rollout().value().orderKept()
         && record.drainStartText().equals(NodeRecord.ABSENT)
         && record.drainBlockedText().equals(NodeRecord.ABSENT)
         && record.rebootedText().equals(NodeRecord.ABSENT);

@@ -9,6 +9,7 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeView.NodeConditions;
@@ -79,6 +80,7 @@ public final class Departures {
     }
     NodeWork work = new NodeWork(node);
     if (node.unreadable().isEmpty()) {
+      ConfigReset.letFinish(node, work);
       PauseWork.run(node, work);
       endWhatCannotGoOn(node, work);
       JobReview.run(node, work, false);
@@ -86,9 +88,7 @@ public final class Departures {
     if (!node.unfinishedJob()) {
       release(node, work, false);
     }
-    return work.idle()
-        ? Optional.empty()
-        : Optional.of(new NodeActions(view.name(), true, work.actions()));
+    return actions(node, work);
   }
 
   /// A suspended Job whose step wants a drained node: nobody makes one out of scope. Nothing of it
@@ -110,15 +110,20 @@ public final class Departures {
   /// Lets a node go permanently: unfinished Jobs, keys and conditions of the NodeWright.
   public Optional<NodeActions> releaseNode(NodeContext node) {
     NodeWork work = new NodeWork(node);
+    work.leaveRecords();
     node.ownJobs().stream()
         .filter(job -> job.unfinished() && !job.deleting())
         .forEach(job -> work.first(new Action.DeleteJob(job, "its NodeWright is being deleted")));
     if (!node.unfinishedJob()) {
       release(node, work, true);
     }
-    return node.busy() || work.idle()
-        ? Optional.empty()
-        : Optional.of(new NodeActions(node.name(), true, work.actions()));
+    return node.busy() ? Optional.empty() : actions(node, work);
+  }
+
+  private static Optional<NodeActions> actions(NodeContext node, NodeWork work) {
+    return Optional.of(work.actions())
+        .filter(all -> !all.isEmpty())
+        .map(all -> new NodeActions(node.name(), true, all));
   }
 
   /// Whether nothing of ours is left on the node but what is kept.
@@ -160,6 +165,12 @@ public final class Departures {
     if (!keys.isEmpty()) {
       work.edit(new NodeEdit.Remove(keys));
     }
+    if (!keys.contains(NodeEdit.Key.ROLLOUT)) {
+      work.put(work.rollout().withDisrupting(false));
+    }
+    if (permanently) {
+      RolloutMarks.dropDeletedPolicies(node, work);
+    }
     if (node.node().conditionsOf(context.name()).present()) {
       work.last(new Action.SetNodeConditions(node.node(), context.name(), NodeConditions.NONE));
     }
@@ -174,6 +185,13 @@ public final class Departures {
     addIf(keys, NodeEdit.Key.DRAIN_BLOCKED, record.drainBlockedText());
     if (permanently) {
       addIf(keys, NodeEdit.Key.REBOOTED, record.rebootedText());
+      // A NodeWright that is created again needs these only where the records do not say it all.
+      if (node.cleared().isEmpty() && node.unreadable().isEmpty()) {
+        addIf(keys, NodeEdit.Key.MANAGED, record.managed().text());
+      }
+      if (node.entries().values().stream().noneMatch(PackageRecord::installing)) {
+        addIf(keys, NodeEdit.Key.ROLLOUT, record.rollout().text());
+      }
       // One that cannot be read may hide packages: it is left for people to repair.
       boolean empty = record.state() instanceof NodeState.Known(var entries) && entries.isEmpty();
       if (empty) {

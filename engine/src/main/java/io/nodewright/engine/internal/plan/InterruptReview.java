@@ -41,6 +41,19 @@ final class InterruptReview {
     return InterruptResult.of(job, work.entries(), node.context().now());
   }
 
+  /// Stores the ID of a Job that an earlier operator created, so that a retry reuses it.
+  void adoptId(JobFacts job) {
+    for (PackageRef ref : job.covers()) {
+      PackageRecord entry = work.entries().get(ref);
+      if (entry != null
+          && entry.stage() == job.key().stage()
+          && entry.state() != StageState.COMPLETE
+          && entry.pending().interruptId().isEmpty()) {
+        work.put(entry.withPending(entry.pending().withInterruptId(job.run().resourceId())));
+      }
+    }
+  }
+
   /// Ends a Job that has spent its restarts.
   void judge(JobFacts job) {
     switch (RestartVerdict.of(job)) {
@@ -168,7 +181,7 @@ final class InterruptReview {
 
   /// As it would be set now; the Job's own is not kept.
   private Duration deadline(JobFacts job) {
-    return Optional.ofNullable(node.context().packages().get(job.key().ref().name()))
+    return Optional.ofNullable(node.packages().get(job.key().ref().name()))
         .map(PackageSpec::stageTimeout)
         .orElse(new Limit.Inherited())
         .or(node.context().settings().stageTimeout());

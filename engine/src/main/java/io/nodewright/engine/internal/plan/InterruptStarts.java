@@ -6,6 +6,7 @@ import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.interrupt.InterruptGroup;
+import io.nodewright.engine.interrupt.InterruptId;
 import io.nodewright.engine.interrupt.InterruptMembers;
 import io.nodewright.engine.interrupt.InterruptResult;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -14,13 +15,16 @@ import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.ResourceId;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -35,25 +39,23 @@ final class InterruptStarts {
   private final ConfigGates gates;
   private final PackageWaits verdicts;
   private final Optional<Verdict> hold;
-  private final int nodeOrder;
+  private final NodeOrders orders;
   private final SortedSet<PackageRef> reported = new TreeSet<>();
   private boolean nodeClaimed;
 
   /// @param hold why nothing may start on this node at all; empty when things may
-  /// @param nodeOrder the node's value of `SKYHOOK_NODE_ORDER`
   InterruptStarts(
       NodeContext node,
       NodeWork work,
-      ConfigGates gates,
+      SharedState shared,
       PackageWaits verdicts,
-      Optional<Verdict> hold,
-      int nodeOrder) {
+      Optional<Verdict> hold) {
     this.node = node;
     this.work = work;
-    this.gates = gates;
+    this.gates = shared.gates();
     this.verdicts = verdicts;
     this.hold = hold;
-    this.nodeOrder = nodeOrder;
+    this.orders = shared.orders();
   }
 
   /// Starts what may start; the uninstall lane first, one interrupt at a time.
@@ -68,9 +70,9 @@ final class InterruptStarts {
   private void lane(Stage lane) {
     InterruptMembers members =
         new InterruptMembers(
-            node.context().packages(),
+            node.packages(),
             work.entries(),
-            node.context().changedKeys(),
+            node.changedKeys(),
             node.context().view().deleting(),
             entry -> FailedStages.include(node, entry),
             node.ownJobs());
@@ -114,14 +116,16 @@ final class InterruptStarts {
       group.covers().forEach(this::reportNotDrained);
       return;
     }
-    InterruptJob job = job(lane, group);
+    InterruptJob job = job(lane, group, 0);
     if (waitsForEarlier(job) || refused(job)) {
       return; // may take long: others continue
     }
     boolean another = nodeClaimed;
     nodeClaimed = true;
-    if (!waitsForJobs(job) && !another) {
-      start(job);
+    if (!waitsForJobs(job) && !another && !skipsReboot(job)) {
+      orders
+          .assign(node, work, job.host(), lane, wait -> report(group.covers(), wait))
+          .ifPresent(order -> start(job(lane, group, order)));
     }
   }
 
@@ -166,16 +170,15 @@ final class InterruptStarts {
   }
 
   private void start(InterruptJob job) {
-    if (rebootedFor(job)) {
-      rebootIsDone(job);
-      return;
-    }
+    work.disrupt();
     InterruptChecks.run(node, work, job.interrupt().type());
     Stage lane = job.key().stage();
     for (PackageRef ref : job.covers()) {
       boolean host = ref.equals(job.key().ref());
       boolean skips = lane == Stage.INTERRUPT && !host;
       move(ref, lane, skips ? StageState.SKIPPED : StageState.IN_PROGRESS);
+      work.put(
+          recordOf(ref).withPending(recordOf(ref).pending().withInterruptId(job.resourceId())));
     }
     work.then(new Action.CreateInterruptJob(job));
     report(
@@ -185,7 +188,7 @@ final class InterruptStarts {
             "interrupt %s for %s".formatted(job.interrupt().shown(), names(job.covers()))));
   }
 
-  private InterruptJob job(Stage lane, InterruptGroup.Ready group) {
+  private InterruptJob job(Stage lane, InterruptGroup.Ready group, int nodeOrder) {
     ReconcileContext context = node.context();
     PackageSpec host = specOf(group.host());
     boolean reboots = group.interrupt().type() == Interrupt.Type.REBOOT;
@@ -199,29 +202,45 @@ final class InterruptStarts {
         nodeOrder,
         reboots ? -1 : context.settings().backoffLimit(),
         host.stageTimeout().or(context.settings().stageTimeout()),
-        context.view().spec().additionalTolerations());
+        context.view().spec().additionalTolerations(),
+        id(lane, group));
   }
 
-  /// Whether the reboot that would start now is one that the node has had, and that its host has
-  /// forgotten.
-  private boolean rebootedFor(InterruptJob job) {
-    return job.interrupt().type() == Interrupt.Type.REBOOT
-        && job.resourceId().equals(node.record().rebootedText());
+  private String id(Stage lane, InterruptGroup.Ready group) {
+    NodeWrightView view = node.context().view();
+    // A version of the Node starts at most one interrupt. The time covers a restore of etcd.
+    String occasion = node.node().resourceVersion() + " " + node.context().now();
+    return InterruptId.ofRetry(
+            group.covers().stream().map(this::recordOf).toList(), lane, group.interrupt())
+        .orElseGet(
+            () ->
+                InterruptId.create(
+                    ResourceId.of(view.name(), view.uid(), view.generation()),
+                    occasion,
+                    group.interrupt(),
+                    group.host()));
   }
 
-  /// Recorded complete without a Job, so that a host whose root is fresh after each boot does not
-  /// reboot forever.
-  private void rebootIsDone(InterruptJob job) {
-    for (PackageRef ref : job.covers()) {
+  /// Completes the interrupt of packages that are being reapplied after the reboot that they need.
+  private boolean skipsReboot(InterruptJob job) {
+    List<PackageRef> rebooted =
+        job.covers().stream()
+            .filter(ref -> RebootReset.alreadyRebooted(node, recordOf(ref)))
+            .toList();
+    if (job.interrupt().type() != Interrupt.Type.REBOOT || rebooted.isEmpty()) {
+      return false;
+    }
+    for (PackageRef ref : rebooted) {
       move(ref, job.key().stage(), StageState.IN_PROGRESS);
       work.put(InterruptResult.completed(recordOf(ref), 0));
       work.judged(ref);
     }
     String note =
-        "[%s] node already rebooted for %s".formatted(node.context().name(), job.resourceId());
+        "[%s] node already rebooted for %s".formatted(node.context().name(), names(rebooted));
     work.then(node.event(false, "Interrupt", "RebootSkipped", note));
     work.then(node.eventOnNodeWright(false, "Interrupt", "RebootSkipped", note));
     report(job.covers(), Reason.WAITS_FOR_WRITE, "recording a completed reboot");
+    return true;
   }
 
   private PackageRecord recordOf(PackageRef ref) {
@@ -238,13 +257,11 @@ final class InterruptStarts {
         entry.stage() == lane
             ? entry.at(lane, state) ? entry : entry.with(state, 0)
             : entry.movedTo(lane, specOf(ref)).with(state, 0);
-    if (!moved.equals(node.entries().get(ref))) {
-      work.put(moved);
-    }
+    work.put(moved);
   }
 
   private PackageSpec specOf(PackageRef ref) {
-    PackageSpec spec = node.context().packages().get(ref.name());
+    PackageSpec spec = node.packages().get(ref.name());
     if (spec == null) {
       throw new IllegalStateException("no package " + ref.name());
     }

@@ -81,6 +81,7 @@ final class JobReview {
 
   private void recordInterrupt(JobFacts job, Evidence evidence) {
     interrupts.emitStart(job);
+    interrupts.adoptId(job);
     JobResult result = interrupts.result(job);
     if (!job.unfinished()) {
       interrupts.emitEnd(job, result);
@@ -98,11 +99,9 @@ final class JobReview {
     interrupts.emitNeverBack(job);
   }
 
-  /// Whether an uninstall is followed by the package's interrupt: the spec has the package at that
-  /// version, with an interrupt.
   private boolean interruptFollows(PackageRef ref) {
-    PackageSpec spec = node.context().packages().get(ref.name());
-    return spec != null && spec.ref().equals(ref) && spec.interrupt() instanceof Interrupt.Of;
+    PackageSpec spec = node.packages().get(ref.name());
+    return spec != null && spec.interrupt() instanceof Interrupt.Of;
   }
 
   private Duration ttl(JobFacts job) {
@@ -173,8 +172,7 @@ final class JobReview {
   private void judge(JobFacts job) {
     ReconcileContext context = node.context();
     JobFate fate =
-        JobFate.of(
-            job, context.view().uid(), work.entries(), context.packages(), context::template);
+        JobFate.of(job, context.view().uid(), work.entries(), node.packages(), context::template);
     switch (fate) {
       case JobFate.Keep _ -> {}
       case JobFate.Delete(String why) -> work.then(new Action.DeleteJob(job, why));

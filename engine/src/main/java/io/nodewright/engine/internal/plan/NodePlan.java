@@ -11,6 +11,7 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Status;
@@ -18,6 +19,7 @@ import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -26,7 +28,8 @@ import java.util.SortedMap;
 /// @param actions what is done; empty when nothing is
 /// @param status the node's status by what is stored: the resource says nothing of a node that a
 ///   write has yet to make true
-/// @param complete whether every package is complete by what is stored
+/// @param complete whether the host runs the spec, by what is stored
+/// @param settled whether nothing is left to run now, by what is stored
 /// @param published the record as it is copied to the status
 /// @param started stages that begin
 /// @param verdicts of the node and its packages
@@ -38,6 +41,7 @@ public record NodePlan(
     Optional<NodeActions> actions,
     Status status,
     boolean complete,
+    boolean settled,
     NodeState published,
     List<StageJob> started,
     List<Verdict> verdicts,
@@ -47,22 +51,22 @@ public record NodePlan(
     Instant changesAt) {
 
   /// Plans a node.
-  public static NodePlan of(NodeContext node, Slot slot, ConfigGates gates) {
+  public static NodePlan of(NodeContext node, Slot slot, SharedState shared) {
     NodeWork work = new NodeWork(node);
     List<StageJob> started = List.of();
     if (!node.busy()) {
-      started = applyRules(node, work, slot, gates);
+      started = applyRules(node, work, slot, shared);
     } else if (HeldNodes.reported(node.context().view().status())) {
       // A node with writes in flight gets no actions, but must not drop out of the condition.
       NodeWork discarded = new NodeWork(node);
-      applyRules(node, discarded, slot, gates);
+      applyRules(node, discarded, slot, shared);
       discarded.verdicts().forEach(work::report);
     }
     return finish(node, work, slot, started);
   }
 
   private static List<StageJob> applyRules(
-      NodeContext node, NodeWork work, Slot slot, ConfigGates gates) {
+      NodeContext node, NodeWork work, Slot slot, SharedState shared) {
     if (node.unreadable().isPresent()) {
       return List.of();
     }
@@ -70,11 +74,11 @@ public record NodePlan(
       RebootReset.run(node, work);
       return List.of();
     }
-    gates.reset(node, work);
+    node.packages().values().forEach(spec -> ConfigReset.run(spec, node, work));
     PauseWork.run(node, work);
     JobReview.run(node, work, !node.context().view().paused());
     DrainWork.run(node, work, !slot.holds().open());
-    List<StageJob> started = StageStarts.run(node, work, gates, hold(node, slot), slot.nodeOrder());
+    List<StageJob> started = StageStarts.run(node, work, shared, hold(node, slot));
     if (node.context().metadataStale(node.name())) {
       work.metadata();
     }
@@ -89,7 +93,8 @@ public record NodePlan(
         : slot.holds().waitReason(node);
   }
 
-  private static void reportWait(NodeContext node, NodeWork work, Slot slot, boolean complete) {
+  private static void reportWait(
+      NodeContext node, NodeWork work, Slot slot, boolean settled, boolean complete) {
     for (JobFacts job : node.ownJobs()) {
       BlockingJob blocking = new BlockingJob(job);
       if (blocking.leftover()) {
@@ -99,7 +104,15 @@ public record NodePlan(
     if (complete) {
       work.report("", Reason.COMPLETE, "complete", new Since.Unknown(), "");
     }
-    if (!complete || work.holdsCordon()) {
+    if (settled && !complete) {
+      work.report(
+          "",
+          Reason.CONFIG_CHANGE_HELD,
+          "waiting for a configMap change to be delivered",
+          new Since.Unknown(),
+          "");
+    }
+    if (!settled || work.holdsCordon()) {
       hold(node, slot).ifPresent(work::report);
     }
   }
@@ -118,60 +131,69 @@ public record NodePlan(
       NodeContext node, NodeWork work, Slot slot, List<StageJob> started) {
     SortedMap<PackageRef, PackageRecord> entries = work.entries();
     boolean stays = node.unreadable().isPresent() || work.recordStays();
-    boolean complete = stays ? node.complete() : completeAfter(node, entries);
+    boolean settled = stays ? node.settled() : satisfies(node, entries, node.packages());
+    boolean complete =
+        stays ? node.complete() : settled && satisfies(node, entries, node.context().packages());
     Status status = NodeStatuses.of(node, slot, entries, complete);
     // A newly admitted node is patched by the next reconcile anyway. A reset node has no status
     // until its reboot is recorded.
     boolean reset = node.reboot().due() && node.unreadable().isEmpty();
+    if (!reset) {
+      release(node, work, slot, settled);
+      NodeStatuses.conditions(node, work, complete, entries, slot);
+    }
+    RolloutMarks.run(node, work, slot, settled);
     if (!slot.admittedNow() && !reset) {
       work.publish(status);
     }
-    boolean done = (status == Status.COMPLETE && complete) || RolloutNodes.leftAlone(node);
-    boolean windowClosed =
-        slot.holds().has(Reason.MAINTENANCE_WINDOW) && !node.context().view().paused();
-    if ((done || windowClosed) && !reset && letsGo(node)) {
-      CordonEnd.run(node, work);
-    }
-    if (!reset) {
-      ScaleDownWork.run(node, work);
-      TaintWork.run(node, work);
-      NodeStatuses.conditions(node, work, complete, entries, slot);
-    }
     NodeStatuses.events(node, work, status);
-    reportWait(node, work, slot, complete);
-    Optional<NodeActions> actions =
-        node.busy() || slot.throttled() || work.idle()
+    reportWait(node, work, slot, settled, complete);
+    boolean postponed = node.busy() || slot.throttled();
+    List<Action> actions = postponed ? List.of() : work.actions();
+    Instant changesAt = RequeueAfter.changesAt(node, slot);
+    return new NodePlan(
+        actions.isEmpty()
             ? Optional.empty()
             : Optional.of(
                 new NodeActions(
-                    node.name(),
-                    node.unfinishedJob() || !node.entries().isEmpty(),
-                    work.actions()));
-    return new NodePlan(
-        actions,
+                    node.name(), node.unfinishedJob() || !node.entries().isEmpty(), actions)),
         stays ? status : NodeStatuses.of(node, slot, node.entries(), node.complete()),
         node.complete(),
+        node.settled(),
         node.record().state().published(),
         started,
         work.verdicts(),
         podsWanted(node) && slot.holds().open(),
-        node.busy() || slot.throttled() ? stillEmitted(node) : work.told(),
-        plain(node, slot),
-        RequeueAfter.changesAt(node, slot));
+        postponed ? stillEmitted(node) : work.told(),
+        plain(node, slot) && work.retryAt().equals(Instant.MAX),
+        work.retryAt().isBefore(changesAt) ? work.retryAt() : changesAt);
+  }
+
+  /// Returns the node to service if its work is over or its window has closed.
+  private static void release(NodeContext node, NodeWork work, Slot slot, boolean settled) {
+    boolean over =
+        settled || slot.holds().has(Reason.MAINTENANCE_WINDOW) || RolloutNodes.leftAlone(node);
+    if (over && !node.context().view().paused() && letsGo(node)) {
+      CordonEnd.run(node, work);
+    }
+    if (settled) {
+      RebootReset.forgetReboot(node, work);
+    }
+    ScaleDownWork.run(node, work);
+    TaintWork.run(node, work);
   }
 
   /// The watch stays open between stages, because reopening it takes a list and a TLS handshake.
   private static boolean podsWanted(NodeContext node) {
-    return node.drain().needed() || (node.record().cordons() && !node.complete());
+    return node.drain().needed() || (node.record().cordons() && !node.settled());
   }
 
-  private static boolean completeAfter(
-      NodeContext node, SortedMap<PackageRef, PackageRecord> entries) {
+  private static boolean satisfies(
+      NodeContext node,
+      SortedMap<PackageRef, PackageRecord> entries,
+      SortedMap<String, PackageSpec> packages) {
     return PackageProgress.nodeComplete(
-        new NodeState.Known(entries),
-        node.context().packages(),
-        node.context().view().deleting(),
-        node.context().changedKeys());
+        new NodeState.Known(entries), packages, node.context().view().deleting(), Map.of());
   }
 
   private static boolean plain(NodeContext node, Slot slot) {

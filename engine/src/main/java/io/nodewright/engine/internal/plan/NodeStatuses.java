@@ -7,7 +7,6 @@ import io.nodewright.engine.internal.admission.MaintenanceCheck;
 import io.nodewright.engine.internal.admission.Slot;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -24,8 +23,7 @@ final class NodeStatuses {
 
   static Status of(
       NodeContext node, Slot slot, Map<PackageRef, PackageRecord> entries, boolean complete) {
-    ReconcileContext context = node.context();
-    boolean anyEntry = anyEntry(context, entries);
+    boolean anyEntry = anyEntry(node, entries);
     Holds holds = slot.holds();
     boolean draining = node.drain().needed() && (holds.open() || node.record().cordons());
     return new NodeStatusRule(
@@ -55,7 +53,7 @@ final class NodeStatuses {
       Slot slot) {
     NodeConditions stored = node.node().conditionsOf(node.context().name());
     boolean notReady = !complete;
-    boolean erroring = anyErroring(node.context(), entries);
+    boolean erroring = anyErroring(node, entries);
     if (stored.present() && stored.notReady() == notReady && stored.erroring() == erroring) {
       return;
     }
@@ -92,9 +90,8 @@ final class NodeStatuses {
     return !before.equals(Status.COMPLETE.word()) && !before.equals(Status.PAUSED.word());
   }
 
-  private static boolean anyEntry(
-      ReconcileContext context, Map<PackageRef, PackageRecord> entries) {
-    for (PackageSpec spec : context.packages().values()) {
+  private static boolean anyEntry(NodeContext node, Map<PackageRef, PackageRecord> entries) {
+    for (PackageSpec spec : node.packages().values()) {
       if (entries.containsKey(spec.ref())) {
         return true;
       }
@@ -102,9 +99,8 @@ final class NodeStatuses {
     return false;
   }
 
-  private static boolean anyErroring(
-      ReconcileContext context, Map<PackageRef, PackageRecord> entries) {
-    for (PackageSpec spec : context.packages().values()) {
+  private static boolean anyErroring(NodeContext node, Map<PackageRef, PackageRecord> entries) {
+    for (PackageSpec spec : node.packages().values()) {
       PackageRecord entry = entries.get(spec.ref());
       if (entry != null
           && (entry.state() == StageState.ERRORING || entry.state() == StageState.UNKNOWN)) {

@@ -7,9 +7,12 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,9 +28,11 @@ final class NodeWork {
   private final NodeContext node;
   private SortedMap<PackageRef, PackageRecord> entries;
   private boolean entriesAreOwn;
-  private final SortedMap<PackageRef, PackageRecord> put = new TreeMap<>();
-  private final SortedSet<PackageRef> remove = new TreeSet<>();
-  private final SortedSet<PackageRef> judged = new TreeSet<>();
+  private RolloutRecord rollout;
+  private Records records = Records.STORED;
+  private boolean disrupts;
+  private Instant retryAt = Instant.MAX;
+  private final SortedSet<String> judged = new TreeSet<>();
   private final SortedSet<String> voided = new TreeSet<>();
   private boolean metadataWritten;
   private final List<NodeEdit> otherEdits = new ArrayList<>();
@@ -37,8 +42,18 @@ final class NodeWork {
   private final SortedMap<String, String> told = new TreeMap<>();
   private final List<Verdict> verdicts = new ArrayList<>();
 
+  /// What becomes of the package records.
+  private enum Records {
+    STORED,
+    /// The annotation is removed, and `managed_<nw>` remembers what it held.
+    CLEARED,
+    /// Nothing is written, because the NodeWright is releasing the node or is not yet managing it.
+    UNTOUCHED
+  }
+
   NodeWork(NodeContext node) {
     this.node = node;
+    this.rollout = node.rollout();
     this.entries = node.entries();
   }
 
@@ -56,13 +71,11 @@ final class NodeWork {
     return entries;
   }
 
+  /// Makes this the package's current record, whatever version the last one had.
   void put(PackageRecord record) {
-    ownEntries().put(record.ref(), record);
-    remove.remove(record.ref());
-    if (record.equals(node.entries().get(record.ref()))) {
-      put.remove(record.ref()); // a patch that changes nothing is not sent, and tests nothing
-    } else {
-      put.put(record.ref(), record);
+    if (!record.equals(entries.get(record.ref()))) {
+      ownEntries().keySet().removeIf(ref -> ref.name().equals(record.ref().name()));
+      ownEntries().put(record.ref(), record);
     }
   }
 
@@ -72,24 +85,54 @@ final class NodeWork {
 
   void remove(PackageRef ref) {
     ownEntries().remove(ref);
-    put.remove(ref);
-    remove.add(ref);
   }
 
-  /// Takes keys of the NodeWright off the node, its whole record among them.
-  void forget(SortedSet<NodeEdit.Key> keys) {
+  /// Removes `nodeState_<nw>`, as a reset does.
+  void clearRecords() {
     ownEntries().clear();
-    edit(new NodeEdit.Remove(keys));
+    records = Records.CLEARED;
+  }
+
+  void leaveRecords() {
+    records = Records.UNTOUCHED;
+  }
+
+  /// `rollout_<nw>` as it will be after this reconcile's patch.
+  RolloutRecord rollout() {
+    return rollout;
+  }
+
+  void put(RolloutRecord changed) {
+    rollout = changed;
+  }
+
+  /// Notes that a Job starts which needs a drained node.
+  void disrupt() {
+    disrupts = true;
+  }
+
+  boolean disrupts() {
+    return disrupts;
+  }
+
+  /// Notes a wait that depends on other nodes, and ends at that time if nothing else happens.
+  void waitUntil(Instant time) {
+    retryAt = time.isBefore(retryAt) ? time : retryAt;
+  }
+
+  /// [Instant#MAX] unless the node waits for other nodes.
+  Instant retryAt() {
+    return retryAt;
   }
 
   /// Notes that evidence changed the package's record in this reconcile: no stage of it starts
   /// before a later reconcile has seen that stored.
   void judged(PackageRef ref) {
-    judged.add(ref);
+    judged.add(ref.name());
   }
 
   boolean wasJudged(PackageRef ref) {
-    return judged.contains(ref);
+    return judged.contains(ref.name());
   }
 
   /// Notes that a Job counts no more, whatever becomes of it: it goes.
@@ -182,17 +225,9 @@ final class NodeWork {
     return !entriesAreOwn;
   }
 
-  /// Whether any stage begins or any record changes.
-  boolean changesRecord() {
-    return !put.isEmpty() || !remove.isEmpty();
-  }
-
-  boolean idle() {
-    return first.isEmpty()
-        && afterPatch.isEmpty()
-        && last.isEmpty()
-        && !changesRecord()
-        && otherEdits.isEmpty();
+  /// Whether the node is patched.
+  boolean patches() {
+    return !edits().isEmpty();
   }
 
   /// Publishes the node's status where it differs from what is stored.
@@ -202,19 +237,14 @@ final class NodeWork {
       otherEdits.add(new NodeEdit.PutStatus(status));
     }
     String version = node.context().settings().operatorVersion();
-    boolean patches = changesRecord() || !otherEdits.isEmpty();
-    if (patches && !node.record().versionText().equals(version)) {
+    if (!node.record().versionText().equals(version) && patches()) {
       otherEdits.add(new NodeEdit.PutVersion(version));
     }
   }
 
   /// All actions, in order.
   List<Action> actions() {
-    List<NodeEdit> edits = new ArrayList<>();
-    if (changesRecord()) {
-      edits.add(new NodeEdit.PutRecords(put, remove));
-    }
-    edits.addAll(otherEdits);
+    List<NodeEdit> edits = edits();
     List<Action> all = new ArrayList<>(first);
     if (!edits.isEmpty()) {
       all.add(new Action.PatchNode(node.node(), node.context().name(), edits));
@@ -223,6 +253,23 @@ final class NodeWork {
     all.addAll(last);
     confirmNode(all);
     return all;
+  }
+
+  private List<NodeEdit> edits() {
+    List<NodeEdit> edits = new ArrayList<>();
+    if (records == Records.STORED) {
+      RecordEdits.state(node, entries).ifPresent(edits::add);
+    }
+    edits.addAll(otherEdits);
+    if (!rollout.equals(node.rollout())) {
+      edits.add(new NodeEdit.PutRollout(rollout));
+    }
+    if (records != Records.UNTOUCHED) {
+      boolean managing = !edits.isEmpty() || !node.record().statusText().equals(NodeRecord.ABSENT);
+      RecordEdits.managed(node, records == Records.CLEARED ? node.entries() : entries, managing)
+          .ifPresent(edits::add);
+    }
+    return edits;
   }
 
   /// What the node carries is read before anything is taken away because of it. A patch before that

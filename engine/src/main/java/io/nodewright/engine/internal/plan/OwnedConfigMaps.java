@@ -4,15 +4,21 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.lifecycle.CurrentRecords;
+import io.nodewright.engine.lifecycle.InstalledVersion;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.MetadataView;
 import io.nodewright.engine.status.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Creates the ConfigMaps of the NodeWright and deletes unused ones.
 public final class OwnedConfigMaps {
@@ -28,7 +34,10 @@ public final class OwnedConfigMaps {
   /// Creates what is missing, adopts what is nobody's, and deletes what nothing uses.
   public List<Action> actions() {
     List<Action> actions = new ArrayList<>();
-    for (PackageSpec spec : context.packages().values()) {
+    SortedMap<PackageRef, PackageSpec> earlier = earlierVersions();
+    List<PackageSpec> needed = new ArrayList<>(context.packages().values());
+    earlier.values().stream().filter(context::uninstalls).forEach(needed::add);
+    for (PackageSpec spec : needed) {
       ConfigMapView there = context.configMaps().get(spec.ref());
       if (refused(spec.ref())) {
         continue;
@@ -46,6 +55,7 @@ public final class OwnedConfigMaps {
       if (!map.deleting()
           && !strangers
           && !context.wants(map.ref())
+          && !earlier.containsKey(map.ref())
           && !usedByUnfinishedJob(map.ref())) {
         actions.add(new Action.DeleteConfigMap(map));
       }
@@ -58,6 +68,31 @@ public final class OwnedConfigMaps {
       }
     }
     return actions;
+  }
+
+  /// Other versions than the spec's that an uninstall would have to remove, with their own config.
+  private SortedMap<PackageRef, PackageSpec> earlierVersions() {
+    SortedMap<PackageRef, PackageSpec> versions = new TreeMap<>();
+    for (PackageSpec spec : context.packages().values()) {
+      if (!spec.uninstallEnabled()) {
+        continue;
+      }
+      for (NodeContext node : scope.representatives().values()) {
+        PackageRecord entry =
+            CurrentRecords.named(node.entries(), spec.name())
+                .orElse(node.cleared().get(spec.name()));
+        for (InstalledVersion each :
+            entry == null
+                ? List.<InstalledVersion>of()
+                : List.of(entry.version(), entry.pending().replaces())) {
+          if (each.present() && !each.version().equals(spec.ref().version())) {
+            versions.computeIfAbsent(
+                new PackageRef(spec.name(), each.version()), _ -> spec.at(each));
+          }
+        }
+      }
+    }
+    return versions;
   }
 
   /// The same word on packages whose ConfigMap was made while no node was seen: a list of nodes
@@ -76,7 +111,12 @@ public final class OwnedConfigMaps {
   private Optional<Action> configNotKnown(PackageSpec spec) {
     List<String> nodes =
         scope.nodes().values().stream()
-            .filter(node -> MissedConfig.begun(context, spec, node.entries(), node.ownJobs()))
+            .filter(
+                node ->
+                    node.record()
+                        .entry(spec.ref())
+                        .filter(entry -> configUnknown(node, entry))
+                        .isPresent())
             .map(NodeContext::name)
             .toList();
     return nodes.isEmpty() || context.view().deleting()
@@ -113,5 +153,13 @@ public final class OwnedConfigMaps {
     return context.seen().jobsOn(node).stream()
         .filter(job -> job.key().nodeWright().equals(context.name()))
         .anyMatch(JobFacts::unfinished);
+  }
+
+  private static boolean configUnknown(NodeContext node, PackageRecord entry) {
+    return entry.configDigest().isEmpty()
+        && !entry.stage().before(Stage.CONFIG)
+        && (!entry.openAt(Stage.CONFIG)
+            || node.ownJobs().stream()
+                .anyMatch(job -> !job.processed() && job.key().ref().equals(entry.ref())));
   }
 }

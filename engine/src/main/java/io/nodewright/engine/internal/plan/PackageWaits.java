@@ -91,25 +91,6 @@ final class PackageWaits {
   }
 
   void done(PackageSpec spec) {
-    Optional<SupersededUninstall> superseded =
-        node.context().uninstalls(spec)
-            ? SupersededUninstall.of(spec, work.entries())
-            : Optional.empty();
-    if (superseded.isPresent()) {
-      boolean running =
-          node.ownJobs().stream()
-              .anyMatch(
-                  job ->
-                      job.unfinished()
-                          && job.key().ref().equals(superseded.get().recorded().ref()));
-      report(
-          spec,
-          Reason.UNINSTALL_SUPERSEDED,
-          superseded.get().message(running),
-          new Since.Unknown(),
-          superseded.get().release(running));
-      return;
-    }
     gates
         .held(spec)
         .ifPresentOrElse(

@@ -19,12 +19,12 @@ import java.time.Instant;
 public final class RequeueAfter {
 
   private static final Duration SOON = Duration.ofSeconds(2);
-  private static final Duration CONFIG_HELD = Duration.ofSeconds(30);
+  private static final Duration POLL = Duration.ofSeconds(30);
 
   private RequeueAfter() {}
 
   /// The deadline of a whole decision.
-  public static Instant at(Scope scope, NodePlans plans, boolean configHeld, boolean throttled) {
+  public static Instant at(Scope scope, NodePlans plans, boolean poll, boolean throttled) {
     ReconcileContext context = scope.context();
     Instant now = context.now();
     Earliest next = new Earliest(now, plans.changesAt());
@@ -41,8 +41,8 @@ public final class RequeueAfter {
     if (throttled) {
       next.orAt(now.plus(SOON));
     }
-    if (configHeld) {
-      next.orAt(now.plus(CONFIG_HELD));
+    if (poll) {
+      next.orAt(now.plus(POLL));
     }
     for (Refusal refusal : context.seen().refusals().values()) {
       if (refusal.key().nodeWright().equals(context.name())) {

@@ -76,8 +76,7 @@ final class StageHolds {
     return hold.isPresent() && verdicts.report(spec, hold.get());
   }
 
-  /// From the opening of its config gate to the new data no stage of the package starts: it would
-  /// run with the old data, or end between the reset of the nodes and the new data.
+  /// A stage that started now would run with data that is about to be replaced.
   private boolean heldByConfig(PackageSpec spec) {
     return gates.opening(spec)
         && takesTurn(
@@ -95,7 +94,7 @@ final class StageHolds {
     if (record.stage().inUninstallLane()) {
       List<PackageRef> dependents =
           DependencyGraph.dependentsToGoFirst(
-              spec, context.packages(), work.entries(), context.view().deleting());
+              spec, node.packages(), work.entries(), context.view().deleting());
       return !dependents.isEmpty()
           && verdicts.report(
               spec,
@@ -120,11 +119,7 @@ final class StageHolds {
     }
     List<PackageRef> waiting =
         DependencyGraph.notDone(
-            spec,
-            context.packages(),
-            work.entries(),
-            context.changedKeys(),
-            context.view().deleting());
+            spec, node.packages(), work.entries(), node.changedKeys(), context.view().deleting());
     return !waiting.isEmpty()
         && verdicts.report(
             spec,
@@ -171,7 +166,7 @@ final class StageHolds {
 
   /// A stage that needs a drained node waits for one.
   private boolean heldByDrain(PackageSpec spec, PackageRecord record) {
-    if (!OwedInterrupt.needsQuietNode(spec, record, node.context().changedKeys(spec))
+    if (!OwedInterrupt.needsQuietNode(spec, record, node.changedKeys(spec))
         || node.drain().ready()) {
       return false;
     }

@@ -6,6 +6,7 @@ import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.interrupt.OwedInterrupt;
+import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
@@ -29,28 +30,25 @@ final class StageStarts {
   private final PackageWaits verdicts;
   private final InterruptStarts interrupts;
   private final StageHolds holds;
-  private final int nodeOrder;
+  private final NodeOrders orders;
   private final List<StageJob> started = new ArrayList<>();
 
-  private StageStarts(
-      NodeContext node, NodeWork work, ConfigGates gates, Optional<Verdict> hold, int nodeOrder) {
+  private StageStarts(NodeContext node, NodeWork work, SharedState shared, Optional<Verdict> hold) {
     this.node = node;
     this.work = work;
-    this.verdicts = new PackageWaits(node, work, gates);
-    this.interrupts = new InterruptStarts(node, work, gates, verdicts, hold, nodeOrder);
-    this.holds = new StageHolds(node, work, gates, verdicts, hold, interrupts);
-    this.nodeOrder = nodeOrder;
+    this.verdicts = new PackageWaits(node, work, shared.gates());
+    this.interrupts = new InterruptStarts(node, work, shared, verdicts, hold);
+    this.holds = new StageHolds(node, work, shared.gates(), verdicts, hold, interrupts);
+    this.orders = shared.orders();
   }
 
   /// Starts what may start.
   ///
-  /// @param gates of the packages' config
   /// @param hold why no stage may start on this node at all; empty when stages may
-  /// @param nodeOrder the node's value of `SKYHOOK_NODE_ORDER`
   /// @return the Jobs that are created
   static List<StageJob> run(
-      NodeContext node, NodeWork work, ConfigGates gates, Optional<Verdict> hold, int nodeOrder) {
-    StageStarts starts = new StageStarts(node, work, gates, hold, nodeOrder);
+      NodeContext node, NodeWork work, SharedState shared, Optional<Verdict> hold) {
+    StageStarts starts = new StageStarts(node, work, shared, hold);
     starts.interrupts.run();
     for (PackageSpec spec : starts.inTurn()) {
       if (!starts.interrupts.reported(spec.ref())) {
@@ -76,7 +74,7 @@ final class StageStarts {
 
   /// Name order; with `serial` uninstalls first, then packages that have begun, then the rest.
   private List<PackageSpec> inTurn() {
-    List<PackageSpec> packages = new ArrayList<>(node.context().packages().values());
+    List<PackageSpec> packages = new ArrayList<>(node.packages().values());
     if (node.context().view().spec().serial()) {
       packages.sort(Comparator.comparingInt(this::serialRank));
     }
@@ -92,6 +90,10 @@ final class StageStarts {
   }
 
   private void consider(PackageSpec spec) {
+    if (changedVersion(spec)) {
+      verdicts.report(spec, Reason.WAITS_FOR_WRITE, "recording the last stage's result");
+      return;
+    }
     Optional<PackageRecord> entry = Optional.ofNullable(work.entries().get(spec.ref()));
     Optional<JobFacts> failed = entry.flatMap(record -> FailedStages.mark(node, record));
     NextStage next =
@@ -100,7 +102,7 @@ final class StageStarts {
             work.entries(),
             failed.isPresent(),
             node.context().uninstalls(spec),
-            node.context().changedKeys(spec));
+            node.changedKeys(spec));
     switch (next) {
       case NextStage.Nothing _ -> verdicts.done(spec);
       case NextStage.Continue(PackageRecord record) -> {
@@ -120,6 +122,14 @@ final class StageStarts {
       case NextStage.Remove(PackageRecord record) -> remove(spec, record);
       case NextStage.Cancel(PackageRecord record) -> cancel(spec, record);
     }
+  }
+
+  /// Whether an uninstall has just moved on to another version, which `spec` does not describe.
+  private boolean changedVersion(PackageSpec spec) {
+    return node.entries().containsKey(spec.ref())
+        && CurrentRecords.named(work.entries(), spec.name())
+            .filter(now -> !now.ref().equals(spec.ref()))
+            .isPresent();
   }
 
   private void continueWith(PackageSpec spec, PackageRecord record) {
@@ -142,8 +152,7 @@ final class StageStarts {
         node.ownJobs().stream()
             .anyMatch(
                 job -> job.key().stage() == record.stage() && job.covers().contains(record.ref()));
-    boolean owes =
-        OwedInterrupt.of(spec, record, node.context().changedKeys(spec)) instanceof Interrupt.Of;
+    boolean owes = OwedInterrupt.of(spec, record, node.changedKeys(spec)) instanceof Interrupt.Of;
     if (covered || owes) {
       verdicts.atInterrupt(spec, record);
     } else if (record.stage() == Stage.UNINSTALL_INTERRUPT) {
@@ -170,28 +179,48 @@ final class StageStarts {
     return true;
   }
 
-  private void begin(PackageSpec spec, PackageRecord record, Optional<JobFacts> failed) {
+  private void begin(PackageSpec spec, PackageRecord next, Optional<JobFacts> failed) {
+    PackageRecord record = withHostState(spec, next);
     if (holds.held(spec, record)) {
       enterUninstall(spec, record, failed);
       return;
     }
     Optional<JobFacts> earlier = failed.or(() -> holds.earlierRun(spec, record));
-    // An earlier run's Job goes before the record moves: it would tell of this run if somebody took
-    // its marker away. One that failed keeps its stage from starting again until the record moves.
-    boolean moves = failed.isPresent() || earlier.isEmpty();
-    if (moves && !record.equals(node.entries().get(spec.ref()))) {
-      work.put(record); // stored before the Job is created
-    }
     if (earlier.isPresent()) {
+      // A successful Job goes before the record moves, or it could be taken for this run. A failed
+      // one goes afterwards, or its stage would start again.
+      if (failed.isPresent()) {
+        work.put(record);
+      }
       work.then(new Action.DeleteJob(earlier.get(), "its stage must run again"));
       verdicts.report(spec, Reason.WAITS_FOR_JOB_TO_GO, "an earlier Job is being deleted");
       return;
     }
-    ReconcileContext context = node.context();
     holds.started();
-    if (record.stage() == Stage.CONFIG) {
-      work.put(record.withConfigDigest(context.deliveredDigest(spec)));
+    orders
+        .assign(node, work, spec, record.stage(), wait -> verdicts.report(spec, wait))
+        .ifPresent(order -> start(spec, record, order));
+  }
+
+  /// The record with what the host will have once the stage starts, and with what a reset cleared.
+  private PackageRecord withHostState(PackageSpec spec, PackageRecord record) {
+    if (record.stage().inUninstallLane() || record.stage().after(Stage.CONFIG)) {
+      return record;
     }
+    PackageRecord configured = record.withConfigOf(spec, node.changedKeys(spec));
+    PackageRecord cleared = node.cleared().get(spec.name());
+    return cleared == null
+        ? configured
+        : configured.withPending(configured.pending().replacing(cleared.installed()));
+  }
+
+  private void start(PackageSpec spec, PackageRecord record, int nodeOrder) {
+    ReconcileContext context = node.context();
+    work.put(record); // stored before the Job is created
+    if (OwedInterrupt.needsQuietNode(spec, record, List.of())) {
+      work.disrupt();
+    }
+    PackageSpec wanted = context.packages().getOrDefault(spec.name(), spec);
     started.add(
         new StageJob(
             new JobKey(context.name(), spec.ref(), record.stage(), node.name()),
@@ -202,9 +231,18 @@ final class StageStarts {
             spec.stageTimeout().or(context.settings().stageTimeout()),
             context.settings().backoffLimit(),
             context.view().spec().additionalTolerations(),
-            context.deliveredKeys(spec)));
+            context.deliveredKeys(spec),
+            !spec.checksum().equals(wanted.checksum()),
+            ignoresMarkers(spec, record)));
     verdicts.report(
         spec, verdicts.starting(started.getLast().key(), "stage " + record.stage().word()));
+  }
+
+  /// Older agents keep a version's markers while another version or an uninstall runs.
+  private static boolean ignoresMarkers(PackageSpec spec, PackageRecord record) {
+    return !spec.agentImageOverride().isEmpty()
+        && record.sequence() > 0
+        && (record.stage() == Stage.APPLY || record.stage() == Stage.POST_INTERRUPT);
   }
 
   /// The record enters the uninstall lane before any drain: only the Job waits for a drained node.

@@ -32,6 +32,7 @@ public final class TaintWork {
           && forWhom.contains(context.name())) {
         NodeContext node = new NodeContext(context, view);
         NodeWork work = new NodeWork(node);
+        work.leaveRecords();
         work.report(
             "",
             Reason.WAITS_FOR_TAINT,

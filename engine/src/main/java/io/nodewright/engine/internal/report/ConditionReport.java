@@ -152,7 +152,7 @@ final class ConditionReport {
 
   private boolean doneEverywhere(PackageSpec spec) {
     for (NodeContext node : scope.representatives().values()) {
-      if (!PackageProgress.doneForGood(spec, node.entries(), context.changedKeys(spec))) {
+      if (!PackageProgress.done(spec, node.entries(), List.of())) {
         return false;
       }
     }
@@ -194,7 +194,7 @@ final class ConditionReport {
     for (PlannedNode each : notable) {
       NodeContext node = each.node();
       for (PackageRecord entry : node.entries().values()) {
-        if (entry.inUninstallCycle() && context.wants(entry.ref())) {
+        if (entry.inUninstallCycle() && context.packages().containsKey(entry.ref().name())) {
           running.add(entry.ref().name());
           if (entry.state() == StageState.ERRORING) {
             failing.add(entry.ref().name() + " on " + node.name());

@@ -1,14 +1,11 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.action.Action;
-import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.ConfigGates;
-import io.nodewright.engine.internal.plan.SupersededUninstall;
-import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.status.Texts;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,22 +40,8 @@ final class GenerationEvents {
   }
 
   private void uninstall(PackageSpec spec, List<Action> events) {
-    List<String> superseded =
-        scope.nodes().values().stream()
-            .filter(node -> SupersededUninstall.of(spec, node.entries()).isPresent())
-            .map(NodeContext::name)
-            .toList();
-    if (!superseded.isEmpty()) {
-      events.add(
-          event(
-              true,
-              "Apply",
-              "UninstallVersionChanged",
-              spec,
-              "uninstall is requested, but node(s) %s have another version of it; see kubectl nodewright explain"
-                  .formatted(Texts.some(superseded))));
-    } else if (scope.representatives().values().stream()
-        .noneMatch(node -> recorded(node, spec.ref()))) {
+    if (scope.representatives().values().stream()
+        .noneMatch(node -> CurrentRecords.named(node.entries(), spec.name()).isPresent())) {
       events.add(
           event(
               false,
@@ -68,10 +51,6 @@ final class GenerationEvents {
               "uninstall is requested, but no node has a record of it; it is not installed"
                   + " while uninstall.apply is true"));
     }
-  }
-
-  private static boolean recorded(NodeContext node, PackageRef ref) {
-    return node.entries().containsKey(ref);
   }
 
   private Action event(

@@ -35,7 +35,7 @@ final class Readiness {
       return rollUp;
     }
     boolean invalid = specProblem().isPresent();
-    if (!invalid && !gates.pending() && !scope.anyAwaitsTaint() && !anyRebooted()) {
+    if (!invalid && gates.idle() && !scope.anyAwaitsTaint() && !anyRebooted()) {
       return Status.COMPLETE;
     }
     if (context.view().disabled()) {
@@ -99,7 +99,7 @@ final class Readiness {
 
   void addTo(Conditions conditions, Optional<Stall> stall) {
     stall.ifPresent(why -> conditions.set("Stalled", true, why.reason(), why.message()));
-    if (gates.pending()) {
+    if (!gates.idle()) {
       conditions.set(
           "ConfigPending",
           true,

@@ -5,16 +5,19 @@ import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.BudgetMessages;
 import io.nodewright.engine.internal.facts.Deletion;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.Reboot;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.ConfigGates;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.ordering.OrderGate;
 import io.nodewright.engine.rollout.Membership;
+import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.status.Conditions;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.PublishedStatus;
@@ -66,6 +69,7 @@ public final class StatusReport {
     List<String> complete = new ArrayList<>(plans.size());
     EnumSet<Status> found = EnumSet.noneOf(Status.class);
     int inProgress = 0;
+    boolean settled = true;
     for (int place = 0; place < plans.size(); place++) {
       String name = plans.name(place);
       NodePlan plan = plans.value(place);
@@ -76,6 +80,7 @@ public final class StatusReport {
       if (plan.published() instanceof NodeState.Known known && !known.entries().isEmpty()) {
         stateOf.add(name, known);
       }
+      settled &= plan.settled();
       if (plan.complete()) {
         complete.add(name);
       }
@@ -83,7 +88,7 @@ public final class StatusReport {
 
     Status rollUp = status(found, complete.size() == plans.size());
     return assemble(
-        new Nodes(rollUp, statusOf.build(), stateOf.build(), complete, inProgress),
+        new Nodes(rollUp, statusOf.build(), stateOf.build(), complete, inProgress, settled),
         applied,
         verdicts);
   }
@@ -94,13 +99,15 @@ public final class StatusReport {
       ByName<Status> statuses,
       ByName<NodeState.Known> states,
       List<String> complete,
-      int inProgress) {}
+      int inProgress,
+      boolean settled) {}
 
   private PublishedStatus assemble(Nodes nodes, Optional<String> applied, List<Verdict> verdicts) {
     Readiness readiness = new Readiness(context, scope, gates);
     Status status = readiness.status(nodes.rollUp());
     BatchReport batches = new BatchReport(context, rollout);
-    Membership membership = rollout.membership(nodes.rollUp());
+    Membership membership =
+        rollout.membership(nodes.settled() && !context.view().paused() && !context.policyMissing());
     SortedMap<String, CompartmentStatus> compartments = batches.published(membership, plans);
     PublishedStatus before = context.view().status();
     String stopped = batches.stopped(compartments, plans);
@@ -130,9 +137,9 @@ public final class StatusReport {
         conditions.all(),
         membership.pickedAt(),
         membership.orderOffset(),
-        membership.order(),
-        bootIds(before),
-        gates.configUpdates(),
+        nodeOrder(membership),
+        bootIds(),
+        ConfigUpdates.of(scope),
         compartments);
   }
 
@@ -147,6 +154,34 @@ public final class StatusReport {
         .status();
   }
 
+  /// A member's position in its batch stands in until its first Job has a number.
+  private ByName<Integer> nodeOrder(Membership membership) {
+    ByName<Integer> admitted = ByName.copyOf(membership.order());
+    ByName.Builder<Integer> order = new ByName.Builder<>(admitted);
+    int[] places = scope.nodes().eachPlaceOf(admitted);
+    for (int i = 0; i < places.length; i++) {
+      order.add(
+          admitted.name(i),
+          places[i] < 0
+              ? admitted.value(i)
+              : assigned(scope.nodes().value(places[i]), admitted.value(i)));
+    }
+    return order.build();
+  }
+
+  private static int assigned(NodeContext node, int otherwise) {
+    for (PackageSpec spec : node.packages().values()) {
+      NodeOrder order =
+          node.entries().containsKey(spec.ref()) ? node.rollout().orders().get(spec.name()) : null;
+      if (order != null
+          && order.assigned()
+          && !PackageProgress.done(spec, node.entries(), List.of())) {
+        return order.number();
+      }
+    }
+    return otherwise;
+  }
+
   private String packageList() {
     List<String> items = new ArrayList<>();
     for (PackageSpec spec : context.packages().values()) {
@@ -156,7 +191,7 @@ public final class StatusReport {
     return String.join(",", items);
   }
 
-  private ByName<String> bootIds(PublishedStatus before) {
+  private ByName<String> bootIds() {
     ByName<String> reported = scope.index().bootIds();
     if (!context.settings().reapplyOnReboot()
         && plans.size() == scope.index().nodes().size()
@@ -171,7 +206,7 @@ public final class StatusReport {
       boolean handled = node.reboot().handled();
       String id =
           node.node().bootId().isEmpty() || !handled
-              ? before.nodeBootIds().getOrDefault(name, "")
+              ? Reboot.handledBootId(context.view(), node.node())
               : node.node().bootId();
       if (!id.isEmpty()) {
         ids.add(name, id);

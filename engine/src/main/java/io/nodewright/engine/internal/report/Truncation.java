@@ -19,17 +19,11 @@ final class Truncation {
     String message =
         "The status is too large and omits %s. Run kubectl nodewright node status --nodewright %s, or read the Nodes' annotations."
             .formatted(bounded.omitted(), context.name());
-    boolean missesReboots =
-        context.settings().reapplyOnReboot() && bounded.status().nodeBootIds().isEmpty();
-    if (missesReboots) {
-      message +=
-          " Packages are not reapplied after a reboot; split the nodes between several NodeWrights.";
-    }
+
     Conditions added =
         new Conditions(
             context.view().status().conditions(), context.view().generation(), context.now());
-    added.set(
-        StatusLimit.CONDITION, true, missesReboots ? "RebootsNotTracked" : "SizeLimit", message);
+    added.set(StatusLimit.CONDITION, true, "SizeLimit", message);
     return bounded
         .status()
         .withConditions(Stream.concat(full.conditions().stream(), added.all().stream()).toList());

@@ -1,0 +1,67 @@
+package io.nodewright.cli.edit;
+
+import io.nodewright.api.Keys;
+import io.nodewright.api.node.RolloutRecords;
+import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.engine.snapshot.RolloutRecord;
+import java.util.Collection;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Adds to a reset what becomes of `SKYHOOK_NODE_ORDER`. It is in the same patch, because the
+/// operator restarts the first nodes before the last are reset.
+public final class OrderEdit {
+
+  private OrderEdit() {}
+
+  /// The nodes keep their numbers.
+  public static NodeChange keeping(String nodeWright, NodeChange reset) {
+    return with(nodeWright, reset, rollout -> rollout.withOrderKept(true));
+  }
+
+  /// The next node to start gets 0.
+  ///
+  /// @param nodes all nodes of the cluster
+  /// @param packages which packages restart, by name
+  public static NodeChange restarting(
+      String nodeWright, NodeChange reset, Collection<SeenNode> nodes, Predicate<String> packages) {
+    SortedMap<String, Integer> latest = new TreeMap<>();
+    for (SeenNode node : nodes) {
+      node.rollout(nodeWright)
+          .orders()
+          .forEach((name, order) -> latest.merge(name, order.rollout(), Math::max));
+    }
+    latest.keySet().removeIf(packages.negate());
+    return with(
+        nodeWright,
+        reset,
+        rollout -> {
+          RolloutRecord restarted = rollout;
+          for (Map.Entry<String, Integer> each : latest.entrySet()) {
+            restarted = restarted.withOrder(each.getKey(), NodeOrder.reset(each.getValue()));
+          }
+          return restarted;
+        });
+  }
+
+  private static NodeChange with(
+      String nodeWright, NodeChange reset, UnaryOperator<RolloutRecord> edit) {
+    return node -> {
+      Step step = reset.step(node);
+      RolloutRecord stored = node.rollout(nodeWright);
+      RolloutRecord edited = edit.apply(stored);
+      if (step instanceof Step.Change change && !edited.equals(stored)) {
+        ObjectNode annotations = RecordPatches.annotations(change.patch());
+        if (!annotations.has(Keys.rollout(nodeWright))) {
+          annotations.put(Keys.rollout(nodeWright), RolloutRecords.write(edited));
+        }
+      }
+      return step;
+    };
+  }
+}

@@ -1,0 +1,74 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.lifecycle.InstalledVersion;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PendingWork;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The annotation `managed_<nw>`. A reset or rerun deletes package records, with any plugin or by
+/// hand, but changes nothing on the host. This copy remembers what the host has and is owed.
+public final class ManagedRecords {
+
+  private ManagedRecords() {}
+
+  /// The annotation's content.
+  ///
+  /// @param cleared what is remembered of packages that have no record
+  public static NodeState.Known of(
+      Collection<PackageRecord> current, Collection<PackageRecord> cleared) {
+    SortedMap<PackageRef, PackageRecord> all = new TreeMap<>();
+    cleared.forEach(each -> all.put(each.ref(), each));
+    for (PackageRecord entry : current) {
+      all.keySet().removeIf(ref -> ref.name().equals(entry.ref().name()));
+      // Clearing the record of an uninstall is the way to abandon it.
+      if (!entry.inUninstallCycle()) {
+        all.put(entry.ref(), copy(entry));
+      }
+    }
+    return new NodeState.Known(all);
+  }
+
+  /// Leaves out the progress of the run, so that the annotation changes rarely.
+  static PackageRecord copy(PackageRecord entry) {
+    return new PackageRecord(
+        entry.ref(),
+        entry.image(),
+        entry.containerSha(),
+        Stage.APPLY,
+        entry.installing() ? StageState.IN_PROGRESS : StageState.COMPLETE,
+        0,
+        false,
+        entry.sequence(),
+        Collections.emptySortedMap(),
+        entry.configDigest(),
+        entry.pending().withInterruptId(""));
+  }
+
+  /// `stored` with the members that another tool dropped when it rewrote the records.
+  static SortedMap<PackageRef, PackageRecord> repair(
+      SortedMap<PackageRef, PackageRecord> stored, SortedMap<PackageRef, PackageRecord> managed) {
+    SortedMap<PackageRef, PackageRecord> repaired = stored;
+    for (PackageRecord kept : managed.values()) {
+      PackageRecord entry = stored.get(kept.ref());
+      if (entry != null && entry.configDigest().isEmpty() && !kept.configDigest().isEmpty()) {
+        PendingWork pending =
+            entry.installing() ? kept.pending() : kept.pending().replacing(InstalledVersion.NONE);
+        repaired = new TreeMap<>(repaired);
+        repaired.put(
+            entry.ref(),
+            entry
+                .withConfigDigest(kept.configDigest())
+                .withPending(pending)
+                .inSequence(kept.sequence()));
+      }
+    }
+    return repaired;
+  }
+}

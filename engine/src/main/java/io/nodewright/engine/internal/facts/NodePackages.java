@@ -1,0 +1,169 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.lifecycle.CurrentRecords;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.snapshot.NodeRecord;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/// What one node has of a NodeWright's packages, and what it has to run. All rules start from this,
+/// so none of them sees the records of earlier versions.
+///
+/// @param entries the current record of each package, which may have to be stored
+/// @param cleared by name, what the host has of packages whose record was cleared
+/// @param specs by name, what the node works towards: the delivered config, and for an uninstall
+///   the version that it has
+/// @param changedKeys by name, the config keys whose interrupts a cleared package owes
+/// @param settled whether nothing is left to run now; an edit may still be held
+/// @param complete whether the host runs the spec
+public record NodePackages(
+    SortedMap<PackageRef, PackageRecord> entries,
+    SortedMap<String, PackageRecord> cleared,
+    SortedMap<String, PackageSpec> specs,
+    SortedMap<String, List<String>> changedKeys,
+    boolean settled,
+    boolean complete) {
+
+  /// Reads a node's annotations.
+  ///
+  /// @param selected whether the NodeWright selects the node
+  @SuppressWarnings("ReferenceEquality") // unchanged maps are the same object
+  public static NodePackages of(PackageTargets targets, NodeRecord record, boolean selected) {
+    if (!(record.state() instanceof NodeState.Known(var stored))) {
+      return new NodePackages(
+          Collections.emptySortedMap(),
+          ByName.empty(),
+          targets.delivered(),
+          ByName.empty(),
+          false,
+          false);
+    }
+    SortedMap<PackageRef, PackageRecord> managed = record.managedEntries();
+    SortedMap<PackageRef, PackageRecord> entries =
+        new TreeMap<>(CurrentRecords.of(ManagedRecords.repair(stored, managed), targets.wanted()));
+    SortedMap<String, PackageRecord> cleared = new TreeMap<>();
+    for (PackageRecord kept : managed.values()) {
+      if (targets.wanted().containsKey(kept.ref().name()) && wasCleared(kept, stored, entries)) {
+        entries.keySet().removeIf(ref -> ref.name().equals(kept.ref().name()));
+        cleared.put(kept.ref().name(), kept);
+      }
+    }
+    SortedMap<String, PackageSpec> specs = targets.delivered();
+    SortedMap<String, List<String>> changedKeys = new TreeMap<>();
+    for (PackageSpec spec : targets.delivered().values()) {
+      entries.computeIfPresent(spec.ref(), (_, entry) -> adopt(entry, spec, targets, managed));
+      PackageRecord kept = cleared.get(spec.name());
+      if (kept != null && selected && targets.uninstalls(spec)) {
+        cleared.remove(spec.name());
+        entries.put(kept.ref(), kept.movedTo(Stage.UNINSTALL, spec.at(kept.version())));
+      } else if (kept != null) {
+        changedKeys.put(spec.name(), List.copyOf(kept.owedKeys(spec, List.of())));
+      }
+      PackageSpec target = target(spec, entries, targets);
+      specs = target == spec ? specs : PackageTargets.with(specs, target);
+    }
+    boolean unchanged = entries.equals(stored);
+    NodeState state = unchanged ? record.state() : new NodeState.Known(entries);
+    boolean settled = PackageProgress.nodeComplete(state, specs, targets.deleting(), changedKeys);
+    return new NodePackages(
+        unchanged ? stored : Collections.unmodifiableSortedMap(entries),
+        ByName.copyOf(cleared),
+        specs,
+        ByName.copyOf(changedKeys),
+        settled,
+        settled
+            && (targets.delivered() == targets.wanted()
+                || PackageProgress.nodeComplete(
+                    state, targets.wanted(), targets.deleting(), changedKeys)));
+  }
+
+  /// Whether a package with uninstall enabled is on the host, in any version.
+  public boolean uninstallable() {
+    for (PackageSpec spec : specs.values()) {
+      if (spec.uninstallEnabled()
+          && (cleared.containsKey(spec.name())
+              || CurrentRecords.named(entries, spec.name()).isPresent())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Whether an uninstall has begun that can finish, because its package is still in the spec.
+  boolean uninstalling() {
+    for (PackageRecord entry : entries.values()) {
+      if (entry.inUninstallCycle() && specs.containsKey(entry.ref().name())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Clearing one version's record must not bring back the version before it.
+  private static boolean wasCleared(
+      PackageRecord kept,
+      SortedMap<PackageRef, PackageRecord> stored,
+      SortedMap<PackageRef, PackageRecord> current) {
+    return !stored.containsKey(kept.ref())
+        && CurrentRecords.named(current, kept.ref().name())
+            .filter(other -> other.sequence() >= kept.sequence())
+            .isEmpty();
+  }
+
+  /// Completes a record that an earlier operator wrote. It reset all nodes with each edit, so the
+  /// node has the delivered config, and it kept the owed config interrupts in the status.
+  private static PackageRecord adopt(
+      PackageRecord entry,
+      PackageSpec spec,
+      PackageTargets targets,
+      SortedMap<PackageRef, PackageRecord> managed) {
+    PackageRecord kept = managed.get(entry.ref());
+    boolean known = kept != null && kept.configDigest().equals(entry.configDigest());
+    if (entry.inUninstallCycle() || (known && !entry.configDigest().isEmpty())) {
+      return entry;
+    }
+    List<String> inherited =
+        !known
+                && (entry.stage() == Stage.CONFIG
+                    || (entry.stage() == Stage.INTERRUPT && entry.state() != StageState.COMPLETE))
+            ? targets.inheritedKeys().getOrDefault(spec.name(), List.of())
+            : List.of();
+    SortedSet<String> keys = spec.interrupting(inherited);
+    keys.addAll(entry.pending().changedKeys());
+    PackageRecord adopted = entry.withPending(entry.pending().withChangedKeys(keys));
+    return targets.configData().containsKey(spec.ref())
+            && !spec.checksum().differsFrom(entry.configDigest())
+        ? adopted.withConfigDigest(spec.checksum().digest())
+        : adopted;
+  }
+
+  private static PackageSpec target(
+      PackageSpec delivered, SortedMap<PackageRef, PackageRecord> entries, PackageTargets targets) {
+    PackageRecord entry = CurrentRecords.named(entries, delivered.name()).orElse(null);
+    if (entry == null) {
+      return delivered;
+    }
+    if (!entry.ref().equals(delivered.ref())) {
+      boolean uninstalls =
+          targets.uninstalls(delivered) || entry.stage() == Stage.UNINSTALL_INTERRUPT;
+      return uninstalls ? targets.asInstalled(delivered, entry.version()) : delivered;
+    }
+    // An edit that was reverted while it rolls out does not have to reach the remaining nodes.
+    PackageSpec wanted = targets.wanted().getOrDefault(delivered.name(), delivered);
+    return entry.configOutdated(delivered)
+            && !targets.uninstalls(wanted)
+            && PackageProgress.done(wanted, entries, List.of())
+        ? wanted
+        : delivered;
+  }
+}

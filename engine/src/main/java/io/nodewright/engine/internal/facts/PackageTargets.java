@@ -1,0 +1,72 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.lifecycle.InstalledVersion;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// What a NodeWright asks of its nodes: the spec, and the config that its ConfigMaps deliver now.
+///
+/// @param wanted the spec's packages, by name
+/// @param delivered the same with their ConfigMaps' data; `wanted` itself unless an edit is held
+/// @param configData the data of each package version that has a ConfigMap
+/// @param inheritedKeys changed config keys by package, which earlier operators kept only in the
+///   status
+public record PackageTargets(
+    SortedMap<String, PackageSpec> wanted,
+    SortedMap<String, PackageSpec> delivered,
+    SortedMap<PackageRef, SortedMap<String, String>> configData,
+    SortedMap<String, List<String>> inheritedKeys,
+    boolean deleting) {
+
+  public static PackageTargets of(FleetSnapshot seen, NodeWrightView view) {
+    SortedMap<PackageRef, SortedMap<String, String>> data = new TreeMap<>();
+    for (ConfigMapView map : seen.configMaps().values()) {
+      if (map.nodeWright().equals(view.name())
+          && !map.deleting()
+          && map.ownerUid().equals(view.uid())) {
+        data.put(map.ref(), map.data());
+      }
+    }
+    SortedMap<String, PackageSpec> wanted = view.spec().packages();
+    SortedMap<String, PackageSpec> delivered = wanted;
+    for (PackageSpec spec : wanted.values()) {
+      SortedMap<String, String> stored = data.get(spec.ref());
+      if (stored != null && !stored.equals(spec.configMap())) {
+        delivered = with(delivered, spec.withConfigMap(stored));
+      }
+    }
+    return new PackageTargets(wanted, delivered, data, inheritedKeys(view), view.deleting());
+  }
+
+  boolean uninstalls(PackageSpec spec) {
+    return PackageProgress.uninstallRequested(spec, deleting);
+  }
+
+  /// The package as a node has it, for an uninstall: with the version, image and config of that
+  /// time.
+  PackageSpec asInstalled(PackageSpec spec, InstalledVersion version) {
+    PackageSpec earlier = spec.at(version);
+    SortedMap<String, String> data = configData.get(earlier.ref());
+    return data == null ? earlier : earlier.withConfigMap(data);
+  }
+
+  static SortedMap<String, PackageSpec> with(
+      SortedMap<String, PackageSpec> packages, PackageSpec spec) {
+    SortedMap<String, PackageSpec> copy = new TreeMap<>(packages);
+    copy.put(spec.name(), spec);
+    return copy;
+  }
+
+  private static SortedMap<String, List<String>> inheritedKeys(NodeWrightView view) {
+    SortedMap<String, List<String>> keys = new TreeMap<>(view.status().configUpdates());
+    keys.keySet().retainAll(view.spec().packages().keySet());
+    return keys;
+  }
+}

@@ -1,0 +1,56 @@
+package io.nodewright.engine.interrupt;
+
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.ResourceId;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.names.Fingerprint;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/// The `SKYHOOK_RESOURCE_ID` of an interrupt Job. Every agent runs an interrupt once per ID, so a
+/// new interrupt needs a new ID and a retry needs the old one.
+public final class InterruptId {
+
+  private InterruptId() {}
+
+  /// A new ID, in the form `<id>_<package>_<version>` that agents parse.
+  ///
+  /// @param nodeWrightAtGeneration see [ResourceId#of]
+  /// @param occasion differs between any two interrupts of one host
+  public static String create(
+      String nodeWrightAtGeneration, String occasion, Interrupt.Of interrupt, PackageRef host) {
+    Fingerprint unique = new Fingerprint();
+    unique.add(occasion);
+    return ResourceId.ofPackage(
+        nodeWrightAtGeneration + "-" + unique.hex() + "-" + commands(interrupt), host);
+  }
+
+  /// The ID to retry with, if all of the records began this same interrupt.
+  ///
+  /// @param lane `interrupt` or `uninstall-interrupt`
+  public static Optional<String> ofRetry(
+      Collection<PackageRecord> covered, Stage lane, Interrupt.Of interrupt) {
+    List<String> ids =
+        covered.stream()
+            .map(each -> each.stage() == lane ? each.pending().interruptId() : "")
+            .distinct()
+            .toList();
+    // Service restarts are marked by position, so another list must not reuse their markers.
+    return ids.stream()
+        .filter(id -> ids.size() == 1 && !id.isEmpty())
+        .filter(
+            id ->
+                interrupt.type() == Interrupt.Type.REBOOT
+                    || id.contains("-" + commands(interrupt) + "_"))
+        .findFirst();
+  }
+
+  private static String commands(Interrupt.Of interrupt) {
+    Fingerprint print = new Fingerprint();
+    print.add(interrupt.shown());
+    return print.hex().substring(8);
+  }
+}

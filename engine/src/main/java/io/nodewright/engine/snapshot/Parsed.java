@@ -1,0 +1,12 @@
+package io.nodewright.engine.snapshot;
+
+/// An annotation as stored, with its parsed value.
+///
+/// @param text [NodeRecord#ABSENT] if there is no such annotation
+public record Parsed<T>(String text, T value) {
+
+  /// Whether the annotation exists.
+  public boolean present() {
+    return !text.equals(NodeRecord.ABSENT);
+  }
+}

@@ -1,0 +1,114 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
+import static io.nodewright.engine.MaintenanceBuilder.aPolicy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.rollout.Strategy;
+import io.nodewright.engine.snapshot.PolicyView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/// Safeguards that hold although a status is erased, as by a restore.
+class LostStatusTest {
+
+  private static final Duration SOAK = Duration.ofHours(1);
+
+  private final TestFleet fleet = new TestFleet().nodes("n1", "n2", "n3", "n4", "n5", "n6");
+
+  private static Fixtures.NodeWrightBuilder rebooting() {
+    return aNodeWright("nw").with(aPackage("p", "1.0.0").interrupt(Interrupt.Type.REBOOT));
+  }
+
+  private void stopAfter(int failedBatches, int batchSize) {
+    Strategy strategy =
+        new Strategy.Fixed(batchSize, new Strategy.Thresholds(100, failedBatches, 100));
+    fleet.policy(
+        new PolicyView(
+            "canary",
+            new CompartmentSpec(
+                CompartmentSpec.DEFAULT,
+                LabelSelector.EVERYTHING,
+                new Budget.Count(batchSize),
+                strategy),
+            List.of(),
+            true));
+    fleet.nodeWright(aNodeWright("nw").policy("canary").with(aPackage("p", "1.0.0"))).settle();
+  }
+
+  private TestFleet fail(String node) {
+    return fleet.failAttempt(node, "p").failJob(node, "p", "BackoffLimitExceeded").settle();
+  }
+
+  @Test
+  void aFailureInTheRunningBatchStillStopsTheRollout() {
+    stopAfter(1, 2);
+    fail("n1").loseStatus("nw").runToTheEnd();
+    assertTrue(fleet.condition("nw", "RolloutStopped").isPresent());
+    assertEquals("1/6", fleet.published("nw").completeNodes());
+  }
+
+  @Test
+  void earlierFailedBatchesStillCount() {
+    stopAfter(2, 1);
+    fail("n1").loseStatus("nw").settle();
+    assertEquals(List.of(), fail("n2").nodesAtWork());
+  }
+
+  @Test
+  void aFailedBatchBeforeASuccessfulOneStopsNothing() {
+    stopAfter(2, 1);
+    fail("n1").wait(Duration.ofMinutes(1)).runToTheEndOf("n2").loseStatus("nw").settle();
+    assertEquals(List.of("n4"), fail("n3").nodesAtWork());
+  }
+
+  @Test
+  void anUnhealthyNodeKeepsItsSlot() {
+    fleet.health("policy", new HealthFacts("", new TreeMap<>(Map.of("n1", "gpu: false"))));
+    fleet.maintenance(aPolicy("policy").build()).nodeWright(rebooting()).runToTheEnd();
+    fleet.losePolicyStatus("policy").settle().wait(SOAK).settle();
+    assertEquals(List.of(), fleet.cordoned());
+    assertEquals(List.of("n2"), fleet.health("policy", HealthFacts.PASSING).settle().cordoned());
+    assertEquals(List.of(), fleet.view("n1").marks().unverified());
+  }
+
+  @Test
+  void aSoakStartsOver() {
+    fleet.maintenance(aPolicy("policy").soak(SOAK).build()).nodeWright(rebooting()).runToTheEnd();
+    fleet.wait(SOAK.minusMinutes(1)).losePolicyStatus("policy").settle();
+    assertEquals(List.of(), fleet.wait(Duration.ofMinutes(2)).settle().cordoned());
+    assertEquals(List.of("n2"), fleet.wait(SOAK).settle().cordoned());
+  }
+
+  @Test
+  void aRebootIsStillNoticed() {
+    fleet
+        .settings(Fixtures.reapplying())
+        .nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0")))
+        .runToTheEnd();
+    assertEquals(List.of("n3"), fleet.loseStatus("nw").reboot("n3").settle().nodesAtWork());
+  }
+
+  @Test
+  void nothingIsAdmittedWhileACordonMayBeInFlight() {
+    fleet.nodeWright(rebooting().budget(new Budget.Count(1))).maxStarts(0).settle().maxStarts(9);
+    fleet
+        .entry("n2", "nw", "other|1.0.0", Stage.CONFIG, StageState.COMPLETE)
+        .busy("n2", "nw")
+        .loseStatus("nw");
+    assertEquals(List.of(), fleet.settle().cordoned());
+    assertEquals(List.of("n1"), fleet.idle().settle().cordoned());
+  }
+}

@@ -1,0 +1,145 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
+import static io.nodewright.engine.drain.PodBuilder.aPod;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.engine.snapshot.RolloutRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Which `SKYHOOK_NODE_ORDER` each node's Jobs get.
+class NodeOrdersTest {
+
+  private final TestFleet fleet = new TestFleet().nodes("n1", "n2", "n3");
+
+  private static Fixtures.NodeWrightBuilder oneByOne(String version) {
+    return aNodeWright("nw").budget(new Budget.Count(1)).with(aPackage("p", version));
+  }
+
+  private List<Integer> orders(String packageName, Stage stage) {
+    return Stream.of("n1", "n2", "n3")
+        .map(node -> fleet.built(node, packageName, stage).map(StageJob::nodeOrder).orElse(-1))
+        .toList();
+  }
+
+  @Test
+  void tiesGoByName() {
+    fleet.nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0"))).runToTheEnd();
+    assertEquals(List.of(0, 1, 2), orders("p", Stage.APPLY));
+    assertEquals(List.of(0, 1, 2), orders("p", Stage.CONFIG));
+  }
+
+  @Test
+  void theFirstNodeToStartGetsZero() {
+    fleet.pods().add(aPod("trainer").label("job", "training"));
+    fleet
+        .nodeWright(
+            aNodeWright("nw")
+                .protecting("job", "training")
+                .with(aPackage("p", "1.0.0").interrupt(Interrupt.Type.NOOP)))
+        .runToTheEnd();
+    assertEquals(List.of(-1, 0, 1), orders("p", Stage.APPLY));
+  }
+
+  @Test
+  void aLostStatusChangesNothing() {
+    fleet.nodeWright(oneByOne("1.0.0")).runToTheEndOf("n1").loseStatus("nw").runToTheEnd();
+    assertEquals(List.of(0, 1, 2), orders("p", Stage.CONFIG));
+  }
+
+  @Test
+  void anotherPackageStartsFromZeroWithoutRestartingThisOne() {
+    fleet.nodeWright(oneByOne("1.0.0")).runToTheEndOf("n1");
+    fleet.edit("nw", oneByOne("1.0.0").with(aPackage("q", "1.0.0"))).runToTheEnd();
+    assertEquals(List.of(0, 1, 2), orders("p", Stage.CONFIG));
+    assertEquals(List.of(1, 0, 2), orders("q", Stage.APPLY));
+  }
+
+  @Test
+  void aRerunKeepsItsNumber() {
+    fleet
+        .nodeWright(oneByOne("1.0.0"))
+        .runToTheEnd()
+        .reset("n1", "nw")
+        .reset("n3", "nw")
+        .runToTheEnd();
+    assertEquals(List.of(0, 1, 2), orders("p", Stage.APPLY));
+  }
+
+  @Test
+  void aResetOfAllNodesByAnyPluginStartsFromZero() {
+    fleet.nodeWright(oneByOne("1.0.0")).runToTheEnd().ignore("n1", true);
+    fleet
+        .reset("n1", "nw")
+        .reset("n2", "nw")
+        .reset("n3", "nw")
+        .runToTheEnd()
+        .ignore("n1", false)
+        .runToTheEnd();
+    assertEquals(List.of(2, 0, 1), orders("p", Stage.APPLY));
+  }
+
+  @Test
+  void aResetThatHasReachedOneNodeStartsFromZero() {
+    fleet.nodeWright(oneByOne("1.0.0")).runToTheEnd().reset("n3", "nw");
+    fleet
+        .patch(
+            "n3",
+            "nw",
+            new NodeEdit.PutRollout(RolloutRecord.NONE.withOrder("p", NodeOrder.reset(1))))
+        .settle();
+    assertEquals(0, orders("p", Stage.APPLY).getLast());
+  }
+
+  @Test
+  void zeroStaysTakenWhenTheFirstNodeIsDeleted() {
+    fleet.nodeWright(oneByOne("1.0.0")).settle().deleteNode("n1").runToTheEnd();
+    assertEquals(List.of(0, 1, 2), orders("p", Stage.APPLY));
+  }
+
+  @Test
+  void aNumberWhoseWriteIsInFlightIsNotHandedOutAgain() {
+    fleet
+        .ignore("n3", true)
+        .nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0")))
+        .settleUntil(() -> fleet.nodesAtWork().contains("n1"));
+    fleet.killAfter(0).pass("nw");
+    fleet.busy("n2", "nw").ignore("n3", false).settle();
+    assertEquals(2, orders("p", Stage.APPLY).getLast());
+  }
+
+  @Test
+  void anotherNodeTakesOverAClaimThatIsNotUsed() {
+    fleet
+        .nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0")))
+        .maxStarts(0)
+        .settle()
+        .maxStarts(3);
+    fleet.killAfter(0);
+    Decision decision = fleet.pass("nw");
+    fleet.killAfter(decision.own().size() + 1).pass("nw");
+    assertTrue(fleet.taken().getLast() instanceof Action.ClaimFirstNode);
+    assertEquals(List.of(), fleet.ignore("n1", true).settle().nodesAtWork());
+    fleet.wait(Duration.ofSeconds(31)).settle();
+    assertEquals(List.of(-1, 0, 1), orders("p", Stage.APPLY));
+  }
+
+  @Test
+  void aRolloutThatAnEarlierReleaseBeganContinuesItsNumbers() {
+    fleet.nodeWright(oneByOne("1.0.0")).runToTheEndOf("n1");
+    fleet.withoutConfigDigests("nw").loseConfigMaps().runToTheEnd();
+    assertEquals(List.of(0, 1, 2), orders("p", Stage.CONFIG));
+  }
+}
