@@ -14,7 +14,6 @@ import io.nodewright.agent.interrupt.InterruptRequest;
 import io.nodewright.agent.interrupt.InterruptRun;
 import io.nodewright.agent.record.History;
 import io.nodewright.agent.record.InterruptMarkers;
-import io.nodewright.agent.record.Markers;
 import io.nodewright.agent.record.RunFlags;
 import io.nodewright.agent.record.StepLogs;
 import io.nodewright.agent.report.AgentFailure;
@@ -27,6 +26,7 @@ import io.nodewright.agent.settings.ContainerEnvironment;
 import io.nodewright.agent.settings.ResourceId;
 import io.nodewright.agent.step.PackageRun;
 import io.nodewright.agent.step.StepContext;
+import io.nodewright.agent.step.StepJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -120,14 +120,15 @@ record Phases(
 
   private PackageRun packageRun(PackageConfig config) throws AgentFailure {
     GuardedTree state = tree(settings.rootDir(), Phase.MARKER);
+    History history = new History(state, config.name(), messages, agent.clock());
     return new PackageRun(
         run.mode(),
         config,
         stepContext(),
         settings.alwaysRun(),
-        new Markers(state, config, settings.resourceId().packageKey(), agent.clock()),
+        new StepJournal(run.mode(), config, settings.resourceId(), state, history, agent.clock()),
         new RunFlags(state),
-        new History(state, config.name(), messages, agent.clock()),
+        history,
         logs(config.name(), config.version()),
         messages,
         agent.stop());

@@ -107,7 +107,7 @@ class HistoryTest {
     told("upgrade");
     told("uninstall");
     String flags = TestHost.STATE + "/flags/tuning/2.0.0";
-    assertEquals(4, host.names(flags).size(), host.names(flags).toString());
+    assertEquals(2, host.names(flags).size(), "only those of the uninstall step are left");
     String interrupt = TestHost.STATE + "/interrupts/flags/rid/no_op.complete";
     host.write(interrupt, "");
 

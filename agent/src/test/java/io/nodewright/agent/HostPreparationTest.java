@@ -75,7 +75,9 @@ class HostPreparationTest {
     assertEquals(0, ran.exit(), ran.stderr());
     assertTrue(ran.output().endsWith("from the node{\"zone\": \"a\"}"), ran.output());
     assertEquals(
-        List.of("flags", "tuning-1.1.6-u-3"), host.names(TestHost.STATE), "no stray directory");
+        List.of("flags", "started", "tuning-1.1.6-u-3"),
+        host.names(TestHost.STATE),
+        "no stray directory");
   }
 
   @Test

@@ -164,13 +164,14 @@ class MarkersTest {
     assertEquals(0, host.run("config").exit());
     host.set("SKYHOOK_RESOURCE_ID", "demo-u-3_second_1.1.6");
     assertTrue(runs("apply"));
-    assertTrue(host.read(LEGACY).endsWith("package_key: second"));
+    assertFalse(runs("apply"));
+    assertTrue(host.read(LEGACY).endsWith("package_key: first"));
 
     assertEquals(0, host.run("uninstall-check").exit());
 
-    List<String> names = host.names(TestHost.FLAGS);
-    assertEquals(2, names.size(), names.toString());
-    assertTrue(names.stream().allMatch(name -> name.startsWith("only_first.sh")));
+    assertEquals(4, host.names(TestHost.FLAGS).size(), "two for each step of the first key");
+    host.set("SKYHOOK_RESOURCE_ID", "demo-u-3_first_1.1.6");
+    assertFalse(runs("apply"));
   }
 
   /// A marker that came back with a host that went down hard would skip the step of a new install.

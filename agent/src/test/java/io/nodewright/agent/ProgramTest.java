@@ -133,6 +133,8 @@ class ProgramTest {
   @Test
   @DisplayName("A100 the disk is full while marking: exit 1, no partial file")
   void diskFull() throws IOException, InterruptedException {
+    // The start of this version is recorded while the disk still has room.
+    assertEquals(0, host.run("config").exit());
     // A limit of no bytes per file: empty files can be made, nothing can be written, as on a full
     // disk.
     host.set("SKYHOOK_AGENT_WRITE_LOGS", "false");

@@ -28,6 +28,11 @@ public record DraftFiles(String owner) {
       Long.toHexString(System.nanoTime() ^ (ProcessHandle.current().pid() << 40));
   private static final AtomicLong DRAFTS = new AtomicLong();
 
+  /// Whether the file name is that of a draft, whoever owns it.
+  public static boolean isDraft(String name) {
+    return name.startsWith(PREFIX);
+  }
+
   /// A name that nothing has, in the same directory.
   Path beside(Path target) {
     return target.resolveSibling(ofOwner() + RUN + "-" + DRAFTS.incrementAndGet());

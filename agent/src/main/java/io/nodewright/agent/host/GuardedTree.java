@@ -16,10 +16,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// A directory of the agent's own on the host: the state or the logs. Links above it are followed
@@ -28,7 +30,7 @@ import java.util.stream.Stream;
 /// flushed, then renamed into place.
 ///
 /// Paths are relative to the directory, with `/`; empty components do not count.
-public final class GuardedTree {
+public final class GuardedTree implements StateTree {
 
   private static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -52,6 +54,7 @@ public final class GuardedTree {
   /// writes only the beginning ([BoundedRead]).
   ///
   /// @throws IOException when a link or anything but a regular file is there or on the way
+  @Override
   public Optional<byte[]> read(String path) throws IOException {
     Path file = walk(path);
     if (!isRegularFile(file)) {
@@ -65,6 +68,7 @@ public final class GuardedTree {
   }
 
   /// Whether there is such a file; the same refusals as [#read].
+  @Override
   public boolean holds(String path) throws IOException {
     return isRegularFile(walk(path));
   }
@@ -73,6 +77,7 @@ public final class GuardedTree {
   /// goes down hard.
   ///
   /// @throws IOException with no stray file left behind
+  @Override
   public void write(String path, byte[] content) throws IOException {
     Path file = walkCreating(path);
     isRegularFile(file); // refuses to replace anything else
@@ -89,6 +94,7 @@ public final class GuardedTree {
 
   /// Removes the file if it is there; the same refusals as [#read]. Once it returns, a host that
   /// goes down hard does not bring the file back.
+  @Override
   public void delete(String path) throws IOException {
     Path file = walk(path);
     if (isRegularFile(file) && Files.deleteIfExists(file)) {
@@ -97,6 +103,7 @@ public final class GuardedTree {
   }
 
   /// Renames within one directory, replacing what has the new name.
+  @Override
   public void rename(String path, String newName) throws IOException {
     Path file = walk(path);
     Files.move(file, file.resolveSibling(newName), StandardCopyOption.ATOMIC_MOVE);
@@ -104,6 +111,7 @@ public final class GuardedTree {
   }
 
   /// Removes what earlier runs, killed while they wrote, left in that directory and below.
+  @Override
   public void sweep(String directory) throws IOException {
     Path at = walk(directory);
     if (!requireDirectory(at)) {
@@ -129,8 +137,22 @@ public final class GuardedTree {
     return Channels.newOutputStream(FileChannel.open(file, options, PRIVATE));
   }
 
-  /// The names of the regular files in a directory; none if it is not there.
+  @Override
+  public Instant modified(String path) throws IOException {
+    return Files.getLastModifiedTime(walk(path), LinkOption.NOFOLLOW_LINKS).toInstant();
+  }
+
+  @Override
   public List<String> fileNames(String directory) throws IOException {
+    return names(directory, entry -> Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS));
+  }
+
+  @Override
+  public List<String> directoryNames(String directory) throws IOException {
+    return names(directory, entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS));
+  }
+
+  private List<String> names(String directory, Predicate<Path> wanted) throws IOException {
     Path at = walk(directory);
     List<String> names = new ArrayList<>();
     if (!requireDirectory(at)) {
@@ -138,7 +160,7 @@ public final class GuardedTree {
     }
     try (Stream<Path> entries = Files.list(at)) {
       for (Path entry : (Iterable<Path>) entries::iterator) {
-        if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)) {
+        if (wanted.test(entry)) {
           names.add(String.valueOf(entry.getFileName()));
         }
       }
@@ -147,6 +169,7 @@ public final class GuardedTree {
   }
 
   /// The host path of a file, for messages.
+  @Override
   public String shown(String path) {
     return hostPath + "/" + path;
   }

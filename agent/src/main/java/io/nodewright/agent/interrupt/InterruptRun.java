@@ -52,32 +52,22 @@ public record InterruptRun(
   }
 
   private void inOrder(List<HostCommand> wanted, CommandRun commands) throws AgentFailure {
-    int first = firstMissing(wanted.size());
-    if (first == wanted.size()) {
+    List<Integer> remaining = markers.remaining(wanted.size());
+    if (remaining.isEmpty()) {
       messages.info(DONE_BEFORE);
       return;
     }
-    refuseAfterStopSignal(stop, wanted.get(first));
+    refuseAfterStopSignal(stop, wanted.get(remaining.getFirst()));
     StepLog log = logs.openForInterrupt(request.type());
     try {
-      for (int n = first; n < wanted.size(); n++) {
-        if (!markers.complete(n)) {
-          runOne(n, wanted.get(n), commands, log);
-        }
+      for (int n : remaining) {
+        runOne(n, wanted.get(n), commands, log);
       }
     } catch (AgentFailure e) {
       closeQuietly(log);
       throw e;
     }
     close(log, request.type());
-  }
-
-  private int firstMissing(int count) throws AgentFailure {
-    int first = 0;
-    while (first < count && markers.complete(first)) {
-      first++;
-    }
-    return first;
   }
 
   /// The marker is written right after the command succeeded, never before.

@@ -3,7 +3,6 @@ package io.nodewright.agent.interrupt;
 import io.nodewright.agent.process.SignalName;
 import io.nodewright.agent.process.StopSignal;
 import io.nodewright.agent.record.InterruptMarkers;
-import io.nodewright.agent.record.InterruptMarkers.Pending;
 import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.record.StepLogs;
 import io.nodewright.agent.report.AgentFailure;
@@ -29,25 +28,23 @@ record Reboot(
   private static final HostCommand COMMAND = HostCommand.of("reboot");
 
   void run() throws AgentFailure {
-    if (markers.complete(0)) {
-      messages.info(InterruptRun.DONE_BEFORE);
-      return;
-    }
-    String bootId = BootId.of(commands.context().root());
-    switch (markers.pending()) {
-      case Pending.Since(String before) when !before.equals(bootId) -> {
+    switch (RebootDecision.of(markers, this::bootId)) {
+      case DONE -> messages.info(InterruptRun.DONE_BEFORE);
+      case REBOOTED -> {
         markers.completePending();
-        messages.info("the host has rebooted", Detail.of("boot_id", bootId));
+        messages.info("the host has rebooted", Detail.of("boot_id", bootId()));
       }
-      // Kept as it is: between removing and rewriting it, a shutdown that an earlier run asked for
-      // could end this one, and the host would be rebooted twice.
-      case Pending.Since _ -> askAgain();
-      case Pending.Unreadable _ -> {
+      case REQUEST_AGAIN -> askAgain();
+      case REPLACE_AND_REQUEST -> {
         messages.warn("unreadable reboot marker replaced");
-        recordAndAsk(bootId);
+        recordAndAsk(bootId());
       }
-      case Pending.None _ -> recordAndAsk(bootId);
+      case REQUEST -> recordAndAsk(bootId());
     }
+  }
+
+  private String bootId() throws AgentFailure {
+    return BootId.of(commands.context().root());
   }
 
   private void askAgain() throws AgentFailure {

@@ -1,6 +1,6 @@
 package io.nodewright.agent.record;
 
-import io.nodewright.agent.host.GuardedTree;
+import io.nodewright.agent.host.StateTree;
 import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.JsonFault;
 import io.nodewright.agent.json.JsonReader;
@@ -13,6 +13,7 @@ import io.nodewright.agent.report.Phase;
 import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +28,13 @@ public final class History {
   private static final String UNKNOWN = "unknown";
   private static final int MAX_ENTRIES = 100;
 
-  private final GuardedTree state;
+  private final StateTree state;
   private final String file;
   private final Messages messages;
   private final InstantSource clock;
 
   /// The ledger of that package.
-  public History(GuardedTree state, String packageName, Messages messages, InstantSource clock) {
+  public History(StateTree state, String packageName, Messages messages, InstantSource clock) {
     this.state = state;
     this.file = "history/" + packageName + ".json";
     this.messages = messages;
@@ -83,6 +84,24 @@ public final class History {
     } catch (IOException e) {
       throw Phase.HISTORY.failure("cannot be written: " + Causes.of(e));
     }
+  }
+
+  /// When other versions were installed, or the package was uninstalled.
+  List<Instant> timesOfOthers(String version) {
+    Ledger ledger;
+    try {
+      ledger = state.read(file).flatMap(History::parse).orElse(Ledger.EMPTY);
+    } catch (IOException e) {
+      // The modes that depend on the history report this.
+      return List.of();
+    }
+    List<Instant> times = new ArrayList<>();
+    for (Entry entry : ledger.entries()) {
+      if (!entry.version().equals(version)) {
+        UtcTime.parse(entry.time()).ifPresent(times::add);
+      }
+    }
+    return times;
   }
 
   private Ledger ledger() throws AgentFailure {

@@ -1,6 +1,6 @@
 package io.nodewright.agent.record;
 
-import io.nodewright.agent.host.GuardedTree;
+import io.nodewright.agent.host.StateTree;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.Causes;
 import io.nodewright.agent.report.Phase;
@@ -8,6 +8,8 @@ import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// What one interrupt has done on this host, in `interrupts/flags/<RID>`: a `.complete` marker for
@@ -17,7 +19,7 @@ import java.util.Optional;
 /// @param resourceId RID, one path component
 /// @param type the wire type
 public record InterruptMarkers(
-    GuardedTree state, String resourceId, String type, InstantSource clock) {
+    StateTree state, String resourceId, String type, InstantSource clock) {
 
   private static final String BOOT_ID = "boot-id:";
 
@@ -50,6 +52,17 @@ public record InterruptMarkers(
   /// @throws AgentFailure when something that is no marker is in its place
   public boolean complete(int n) throws AgentFailure {
     return holds(name(n) + ".complete");
+  }
+
+  /// The positions of the commands that have yet to succeed, out of `count`.
+  public List<Integer> remaining(int count) throws AgentFailure {
+    List<Integer> remaining = new ArrayList<>();
+    for (int n = 0; n < count; n++) {
+      if (!complete(n)) {
+        remaining.add(n);
+      }
+    }
+    return remaining;
   }
 
   /// Command `n` has succeeded.

@@ -2,7 +2,7 @@ package io.nodewright.agent.record;
 
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.config.Step;
-import io.nodewright.agent.host.GuardedTree;
+import io.nodewright.agent.host.StateTree;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.Causes;
 import io.nodewright.agent.report.Phase;
@@ -15,13 +15,14 @@ import java.util.Optional;
 
 /// The completion markers of one package version, in `flags/<PKG>/<VER>`. They are shared with
 /// agents of the 6.x and 7.x lines, whose markers lack the lines that name fingerprint and package
-/// key.
+/// key. If another key that uses the same package version has the shared names, a step gets one
+/// marker with the key in its name instead.
 public final class Markers {
 
   private static final String FINGERPRINT = "fingerprint: ";
-  private static final String PACKAGE_KEY = "package_key: ";
+  private static final String PACKAGE_KEY = MarkerFile.PACKAGE_KEY;
 
-  private final GuardedTree state;
+  private final StateTree state;
   private final String directory;
   private final String packageKey;
   private final InstantSource clock;
@@ -29,7 +30,7 @@ public final class Markers {
   /// The markers of that package version.
   ///
   /// @param packageKey KEY; two keys may share one package name and version
-  public Markers(GuardedTree state, PackageConfig config, String packageKey, InstantSource clock) {
+  public Markers(StateTree state, PackageConfig config, String packageKey, InstantSource clock) {
     this.state = state;
     this.directory = "flags/" + config.name() + "/" + config.version() + "/";
     this.packageKey = packageKey;
@@ -43,7 +44,7 @@ public final class Markers {
     MarkerNames names = MarkerNames.of(step);
     try {
       boolean legacy = counts(names.legacy(), names);
-      return counts(names.fingerprintFile(), names) || legacy;
+      return counts(names.fingerprintFile(), names) || legacy || counts(keyed(names), names);
     } catch (IOException e) {
       throw Phase.MARKER.failure(Causes.of(e));
     }
@@ -56,6 +57,10 @@ public final class Markers {
     MarkerNames names = MarkerNames.of(step);
     byte[] content = content(step, names).getBytes(StandardCharsets.UTF_8);
     try {
+      if (ofOtherKey(names.legacy()) || ofOtherKey(names.fingerprintFile())) {
+        write(keyed(names), content);
+        return;
+      }
       boolean legacyIsNew = MarkerNames.fits(names.legacy()) && !holds(names.legacy());
       write(names.legacy(), content);
       try {
@@ -82,7 +87,8 @@ public final class Markers {
       Optional<String> legacy = text(names.legacy());
       if (legacy.isPresent()
           && isOwn(legacy.get(), names)
-          && !counts(names.fingerprintFile(), names)) {
+          && !counts(names.fingerprintFile(), names)
+          && !ofOtherKey(names.fingerprintFile())) {
         write(names.fingerprintFile(), legacy.get().getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
@@ -97,33 +103,27 @@ public final class Markers {
         && lines.contains(PACKAGE_KEY + packageKey);
   }
 
-  /// Removes the markers of every step of every mode; those of another key stay.
-  ///
-  /// @throws AgentFailure when one cannot be removed
-  public void removeAll(PackageConfig config) throws AgentFailure {
-    try {
-      for (Step step : config.allSteps()) {
-        MarkerNames names = MarkerNames.of(step);
-        remove(names.legacy());
-        remove(names.fingerprintFile());
-      }
-    } catch (IOException e) {
-      throw Phase.MARKER.failure("cannot be removed: " + Causes.of(e));
-    }
+  private String keyed(MarkerNames names) {
+    return names.fingerprint() + "." + packageKey + ".flag";
   }
 
   private boolean counts(String name, MarkerNames names) throws IOException {
     Optional<String> text = text(name);
     return text.isPresent()
         && lineIs(text.get(), FINGERPRINT, names.fingerprint())
-        && lineIs(text.get(), PACKAGE_KEY, packageKey);
+        && ofThisKey(text.get());
   }
 
-  private void remove(String name) throws IOException {
+  private boolean ofOtherKey(String name) throws IOException {
     Optional<String> text = text(name);
-    if (text.isPresent() && lineIs(text.get(), PACKAGE_KEY, packageKey)) {
-      state.delete(directory + name);
-    }
+    return text.isPresent() && !ofThisKey(text.get());
+  }
+
+  private boolean ofThisKey(String text) throws IOException {
+    String owner = MarkerFile.field(text, PACKAGE_KEY);
+    return owner.isEmpty()
+        ? LastStart.read(state, packageKey).filter(LastStart::ignoresUnowned).isEmpty()
+        : owner.equals(packageKey);
   }
 
   /// Whether the line has that value; an older agent's marker has no such line and counts.
@@ -149,7 +149,7 @@ public final class Markers {
   }
 
   private String content(Step step, MarkerNames names) {
-    return "last_run: "
+    return MarkerFile.LAST_RUN
         + UtcTime.rfc3339(clock.instant())
         + "\nstep_always_runs: "
         + step.alwaysRuns()

@@ -1,11 +1,21 @@
 package io.nodewright.agent.report;
 
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Instants as text, always UTC and plain digits, whatever `TZ` and `LANG` say.
 public final class UtcTime {
+
+  private static final Pattern RECORDED =
+      Pattern.compile(
+          "(\\d{4})-(\\d\\d)-(\\d\\d)[T ](\\d\\d):(\\d\\d):(\\d\\d)(?:\\.(\\d+))?(Z|[-+]\\d\\d:\\d\\d)?");
 
   private UtcTime() {}
 
@@ -17,6 +27,26 @@ public final class UtcTime {
     digits(text, time.getMinute(), 2).append(':');
     digits(text, time.getSecond(), 2).append('.');
     return digits(text, time.getNano(), 9).append('Z').toString();
+  }
+
+  /// Reads a time that any agent wrote. The 6.x line may use a space for `T` and omit the offset.
+  public static Optional<Instant> parse(String text) {
+    Matcher time = RECORDED.matcher(text.strip());
+    if (!time.matches()) {
+      return Optional.empty();
+    }
+    int[] parts = new int[6];
+    Arrays.setAll(parts, i -> Integer.parseInt(time.group(i + 1)));
+    String fraction = Objects.requireNonNullElse(time.group(7), "") + "000000000";
+    int nanos = Integer.parseInt(fraction.substring(0, 9));
+    try {
+      ZoneOffset offset = ZoneOffset.of(Objects.requireNonNullElse(time.group(8), "Z"));
+      return Optional.of(
+          LocalDateTime.of(parts[0], parts[1], parts[2], parts[3], parts[4], parts[5], nanos)
+              .toInstant(offset));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
   }
 
   /// The time in a log's name: `2026-06-30-193456.123456789`.

@@ -7,7 +7,6 @@ import io.nodewright.agent.host.ExpectedFiles;
 import io.nodewright.agent.host.Overlay;
 import io.nodewright.agent.process.StopSignal;
 import io.nodewright.agent.record.History;
-import io.nodewright.agent.record.Markers;
 import io.nodewright.agent.record.RunFlags;
 import io.nodewright.agent.record.RunFlags.CheckResult;
 import io.nodewright.agent.record.StepLogs;
@@ -26,7 +25,7 @@ public record PackageRun(
     PackageConfig config,
     StepContext context,
     boolean alwaysRun,
-    Markers markers,
+    StepJournal journal,
     RunFlags flags,
     History history,
     StepLogs logs,
@@ -40,9 +39,12 @@ public record PackageRun(
     if (!mode.uninstalls()) {
       // Files first: a package that is refused for them changes nothing on the host.
       ExpectedFiles.require(context.root(), context.copy(), config.expectedConfigFiles());
-      Overlay.lay(context.root(), context.copy(), context.drafts());
     }
     sweep();
+    journal.begin();
+    if (!mode.uninstalls()) {
+      Overlay.lay(context.root(), context.copy(), context.drafts());
+    }
     flags.started();
     List<Step> steps = config.steps(mode);
     if (steps.isEmpty()) {
@@ -51,7 +53,7 @@ public record PackageRun(
     SingleStep single = new SingleStep(mode, stepRun(), logs, messages);
     if (mode.checks()) {
       check(steps, single);
-      recordEnd();
+      journal.checksPassed();
     } else {
       work(steps, single);
     }
@@ -74,11 +76,8 @@ public record PackageRun(
   private void work(List<Step> steps, SingleStep single) throws AgentFailure {
     for (Step step : steps) {
       refuseAfterStopSignal(step);
-      switch (StepDecision.of(markers.present(step), alwaysRun, mode, step)) {
-        case SKIP -> {
-          messages.info("step \"" + step.path() + "\" already done");
-          markers.complete(step);
-        }
+      switch (journal.decide(step, alwaysRun)) {
+        case SKIP -> messages.info("step \"" + step.path() + "\" already done");
         case RUN -> runAndMark(step, single);
         case RUN_AGAIN -> {
           messages.warn(
@@ -92,7 +91,7 @@ public record PackageRun(
 
   private void runAndMark(Step step, SingleStep single) throws AgentFailure {
     try {
-      single.run(step, () -> markers.set(step));
+      single.run(step, () -> journal.succeeded(step));
     } catch (StepFailed e) {
       throw e.failure();
     }
@@ -123,19 +122,6 @@ public record PackageRun(
       throw failures.getFirst();
     }
     flags.allChecksPassed(mode);
-  }
-
-  /// What is on the host is known when it was checked, not when it was tried.
-  private void recordEnd() throws AgentFailure {
-    switch (mode) {
-      case APPLY_CHECK, UPGRADE_CHECK -> history.record(config.version());
-      case UNINSTALL_CHECK -> {
-        history.record(History.UNINSTALLED);
-        markers.removeAll(config);
-      }
-      case CONFIG_CHECK, POST_INTERRUPT_CHECK -> {}
-      case APPLY, CONFIG, UPGRADE, UNINSTALL, INTERRUPT, POST_INTERRUPT -> {}
-    }
   }
 
   private void refuseAfterStopSignal(Step step) throws AgentFailure {

@@ -1,0 +1,38 @@
+package io.nodewright.agent.interrupt;
+
+import io.nodewright.agent.record.InterruptMarkers;
+import io.nodewright.agent.record.InterruptMarkers.Pending;
+import io.nodewright.agent.report.AgentFailure;
+
+/// What a run of a reboot interrupt has to do. The simulator's hosts decide with this too.
+public enum RebootDecision {
+  /// An earlier run recorded the reboot as done.
+  DONE,
+  /// The boot ID has changed since the request; record the reboot as done.
+  REBOOTED,
+  /// Record the boot ID, then request a reboot.
+  REQUEST,
+  /// The same, replacing a pending marker that cannot be read.
+  REPLACE_AND_REQUEST,
+  /// Request it again and keep the pending marker. If the marker were removed and rewritten, a
+  /// shutdown in between would lose it and the host would reboot twice.
+  REQUEST_AGAIN;
+
+  /// Reads the ID of the running boot.
+  @FunctionalInterface
+  public interface CurrentBoot {
+    String id() throws AgentFailure;
+  }
+
+  /// Decides from the markers of the interrupt's resource ID.
+  public static RebootDecision of(InterruptMarkers markers, CurrentBoot boot) throws AgentFailure {
+    if (markers.complete(0)) {
+      return DONE;
+    }
+    return switch (markers.pending()) {
+      case Pending.Since(String before) -> before.equals(boot.id()) ? REQUEST_AGAIN : REBOOTED;
+      case Pending.Unreadable _ -> REPLACE_AND_REQUEST;
+      case Pending.None _ -> REQUEST;
+    };
+  }
+}

@@ -1,0 +1,72 @@
+package io.nodewright.agent.record;
+
+import io.nodewright.agent.host.DraftFiles;
+import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.report.UtcTime;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// What a package key last started on this host: `started/<key>`. Earlier agents ignore the file.
+///
+/// @param work the version that its markers belong to
+/// @param otherWork the latest trace of other work that the markers were already compared with
+/// @param ignoresUnowned whether markers that name no key are stale for this key, and were kept
+///   only because another key may need them
+record LastStart(Work work, Instant otherWork, boolean ignoresUnowned) {
+
+  static final String DIRECTORY = "started";
+
+  private static final String VERSION = "version: ";
+  private static final String PACKAGE_NAME = "package_name: ";
+  private static final String PACKAGE_VERSION = "package_version: ";
+  private static final String UNINSTALL = "uninstall: ";
+  private static final String OTHER_WORK = "other_work: ";
+  private static final String IGNORES_UNOWNED = "ignores_unowned_markers: ";
+
+  /// The installation or removal of one version.
+  ///
+  /// @param version the NodeWright's; `config.json` often lags behind it
+  /// @param packageName from `config.json`
+  /// @param packageVersion from `config.json`
+  record Work(String version, String packageName, String packageVersion, boolean uninstall) {}
+
+  /// The package keys that have a record.
+  static List<String> keys(StateTree state) throws IOException {
+    return state.fileNames(DIRECTORY).stream().filter(key -> !DraftFiles.isDraft(key)).toList();
+  }
+
+  /// A damaged record matches no version, so steps run again.
+  static Optional<LastStart> read(StateTree state, String key) throws IOException {
+    return state
+        .read(DIRECTORY + "/" + key)
+        .map(bytes -> parse(new String(bytes, StandardCharsets.UTF_8)));
+  }
+
+  private static LastStart parse(String text) {
+    return new LastStart(
+        new Work(
+            MarkerFile.field(text, VERSION),
+            MarkerFile.field(text, PACKAGE_NAME),
+            MarkerFile.field(text, PACKAGE_VERSION),
+            Boolean.parseBoolean(MarkerFile.field(text, UNINSTALL))),
+        UtcTime.parse(MarkerFile.field(text, OTHER_WORK)).orElse(Instant.EPOCH),
+        Boolean.parseBoolean(MarkerFile.field(text, IGNORES_UNOWNED)));
+  }
+
+  void write(StateTree state, String key) throws IOException {
+    String text =
+        String.join(
+            "\n",
+            VERSION + work.version(),
+            PACKAGE_NAME + work.packageName(),
+            PACKAGE_VERSION + work.packageVersion(),
+            UNINSTALL + work.uninstall(),
+            OTHER_WORK + UtcTime.rfc3339(otherWork),
+            IGNORES_UNOWNED + ignoresUnowned,
+            "");
+    state.write(DIRECTORY + "/" + key, text.getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,53 @@
+package io.nodewright.agent.record;
+
+import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.json.Json;
+import io.nodewright.agent.json.JsonFault;
+import io.nodewright.agent.json.JsonReader;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// A directory `<key>-<version>-<uid>-<generation>`, into which a Job copies the package before any
+/// agent starts. It names the package key, which upstream's markers and the history do not, and it
+/// exists even if the first step failed.
+///
+/// @param copied when a Job last wrote its `config.json`
+record PackageCopy(String directory, String key, String version, Instant copied) {
+
+  private static final Pattern NAME =
+      Pattern.compile(
+          "([-a-z0-9]*[a-z])-(v?\\d+\\.\\d+\\..+)-\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}-\\d+");
+
+  /// The copies of every package of the NodeWright.
+  static List<PackageCopy> all(StateTree state) throws IOException {
+    List<PackageCopy> all = new ArrayList<>();
+    for (String directory : state.directoryNames("")) {
+      Matcher name = NAME.matcher(directory);
+      // An interrupt creates an empty directory of this form.
+      if (name.matches() && state.fileNames(directory).contains("config.json")) {
+        Instant copied = state.modified(directory + "/config.json");
+        all.add(new PackageCopy(directory, name.group(1), name.group(2), copied));
+      }
+    }
+    return all;
+  }
+
+  /// The `package_name` in its `config.json`; empty if that cannot be read.
+  Optional<String> packageName(StateTree state) {
+    try {
+      byte[] text = state.read(directory + "/config.json").orElse(new byte[0]);
+      return JsonReader.read(text).value() instanceof Json.Obj config
+              && config.fields().get("package_name") instanceof Json.Text(String name)
+          ? Optional.of(name)
+          : Optional.empty();
+    } catch (IOException | JsonFault e) {
+      // The copy belongs to another package, whose Job may be rewriting it.
+      return Optional.empty();
+    }
+  }
+}

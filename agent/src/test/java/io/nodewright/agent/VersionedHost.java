@@ -1,0 +1,78 @@
+package io.nodewright.agent;
+
+import static io.nodewright.agent.PackageJson.aCheck;
+import static io.nodewright.agent.PackageJson.aPackage;
+import static io.nodewright.agent.StepJson.aStep;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/// A host on which several keys and versions of the package `tuning` run. Its `apply` has the steps
+/// `one` and `two`; every other mode has one step that is named after it.
+final class VersionedHost {
+
+  static final String FLAGS = TestHost.STATE + "/flags/tuning/";
+
+  private static final List<String> OTHER_MODES =
+      List.of("upgrade", "config", "post-interrupt", "uninstall");
+
+  final TestHost files;
+  private final PackageJson manifest = aPackage();
+
+  VersionedHost(Path directory) throws IOException {
+    files = new TestHost(directory).script("a_check.sh", "true");
+    for (String step : List.of("one", "two")) {
+      script(step);
+    }
+    manifest.steps("apply", aStep("one.sh"), aStep("two.sh")).steps("apply-check", aCheck());
+    for (String mode : OTHER_MODES) {
+      script(mode);
+      manifest.steps(mode, aStep(mode + ".sh")).steps(mode + "-check", aCheck());
+    }
+  }
+
+  private void script(String step) throws IOException {
+    files.script(step + ".sh", "echo ran %s; test \"$FAIL\" != %s".formatted(step, step));
+  }
+
+  PackageJson manifest() {
+    return manifest;
+  }
+
+  /// Selects the key and version of the following runs.
+  VersionedHost use(String key, String version) throws IOException {
+    return use(key, version, version);
+  }
+
+  VersionedHost use(String key, String version, String manifestVersion) throws IOException {
+    files.set("SKYHOOK_RESOURCE_ID", "demo-u-3_%s_%s".formatted(key, version));
+    files.config(manifest.version(manifestVersion));
+    return this;
+  }
+
+  /// Runs a mode and its checks, and returns the steps that were not skipped.
+  List<String> complete(String mode) {
+    List<String> steps = work(mode);
+    assertEquals(0, files.run(mode + "-check").exit());
+    return steps;
+  }
+
+  /// The same without the checks.
+  List<String> work(String mode) {
+    Ran ran = files.run(mode);
+    assertEquals(0, ran.exit(), ran.stderr());
+    return ran.output()
+        .lines()
+        .filter(line -> line.startsWith("ran "))
+        .map(line -> line.substring("ran ".length()))
+        .toList();
+  }
+
+  void failAt(String mode, String step) {
+    files.set("FAIL", step);
+    assertEquals(1, files.run(mode).exit());
+    files.set("FAIL", "");
+  }
+}
