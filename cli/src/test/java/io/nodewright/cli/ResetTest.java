@@ -104,4 +104,20 @@ class ResetTest {
     assertEquals(
         "Error: \"reset --package\" needs operator v0.7.5 or later, found v0.7.0\n", old.err());
   }
+
+  @Test
+  void waitDoesNotTrustAStatusFromBeforeAReset() {
+    cluster.answers(
+        "GET " + TUNE,
+        """
+        {"apiVersion":"nodewright.nvidia.com/v1alpha1","kind":"NodeWright","metadata":{"name":"tune","generation":1},
+         "spec":{"packages":{"grub":{"version":"1.4.0","image":"x/grub"}}},
+         "status":{"status":"complete","observedGeneration":1,"completeNodes":"1/1"}}
+        """);
+    assertEquals(0, cluster.run("wait", "tune", "--timeout", "1ms").code());
+
+    cluster.answers(
+        "GET /api/v1/nodes", "{\"metadata\":{},\"items\":[{\"metadata\":{\"name\":\"gpu1\"}}]}");
+    assertEquals(1, cluster.run("wait", "tune", "--timeout", "1ms").code());
+  }
 }

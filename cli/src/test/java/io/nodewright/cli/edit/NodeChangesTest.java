@@ -1,0 +1,127 @@
+package io.nodewright.cli.edit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.nodewright.api.Keys;
+import io.nodewright.api.node.RolloutRecords;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.cli.cluster.NodeWrights.Look;
+import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.RolloutRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/// What resets and reruns leave of the work that a node is owed.
+class NodeChangesTest {
+
+  private static final String OWED =
+      """
+      {"p|1.0.0":{"name":"p","version":"1.0.0","image":"r/p","stage":"config","state":"complete",\
+      "configDigest":"00ff","changedKeys":"a"}}""";
+
+  private static NodeWrightView view(boolean uninstall) {
+    return NodeWrightViews.of(
+        new KubernetesSerialization()
+            .unmarshal(
+                """
+                ---
+                metadata: {name: nw}
+                spec:
+                  packages:
+                    p:
+                      version: 1.0.0
+                      image: r/p
+                      configMap: {a: "1"}
+                      configInterrupts: {a: {type: reboot}}
+                      uninstall: {enabled: true, apply: %s}
+                """
+                    .formatted(uninstall),
+                NodeWright.class));
+  }
+
+  private static SeenNode node(int rollout) {
+    RolloutRecord order = RolloutRecord.NONE.withOrder("p", new NodeOrder("1.0.0", rollout, 3));
+    return new SeenNode(
+        "n1",
+        "7",
+        false,
+        new TreeMap<>(),
+        new TreeMap<>(
+            Map.of(
+                Keys.nodeState("nw"),
+                OWED,
+                Keys.managed("nw"),
+                OWED,
+                Keys.rollout("nw"),
+                RolloutRecords.write(order))));
+  }
+
+  private static JsonNode written(NodeChange change, SeenNode node, String key) {
+    return ((Step.Change) change.step(node)).patch().at("/metadata/annotations").path(key);
+  }
+
+  private static RolloutRecord rollout(NodeChange change) {
+    return RolloutRecords.read(written(change, node(1), Keys.rollout("nw")).stringValue());
+  }
+
+  private final Look found = new Look.Found(view(false));
+
+  @Test
+  void aResetKeepsWhatTheHostHas() {
+    assertTrue(written(new Reset("nw", found), node(1), Keys.managed("nw")).isMissingNode());
+  }
+
+  @Test
+  void aResetNeverLeavesANodeWithoutAnAnnotation() {
+    SeenNode earlier =
+        new SeenNode(
+            "n1", "7", false, new TreeMap<>(), new TreeMap<>(Map.of(Keys.nodeState("nw"), OWED)));
+    assertEquals("{}", written(new Reset("nw", found), earlier, Keys.managed("nw")).stringValue());
+    assertEquals(
+        "{}", written(new Reset("nw", new Look.Gone()), node(1), Keys.managed("nw")).stringValue());
+  }
+
+  @Test
+  void aResetEndsTheLatestRolloutOfAnyNode() {
+    NodeChange reset =
+        OrderEdit.restarting("nw", new Reset("nw", found), List.of(node(1), node(5)), _ -> true);
+    assertEquals(Map.of("p", NodeOrder.reset(5)), rollout(reset).orders());
+  }
+
+  @Test
+  void aRerunKeepsTheNodeOrder() {
+    assertEquals(
+        node(1).rollout("nw").withOrderKept(true),
+        rollout(OrderEdit.keeping("nw", new EntryRemoval("nw", "p", ""))));
+  }
+
+  @Test
+  void abandoningAnUninstallForgetsAPackageOnWhichItHasNotBegun() {
+    Look uninstalling = new Look.Found(view(true));
+    NodeChange reset =
+        new UninstallGuard("nw", uninstalling, "", "", true).around(new Reset("nw", uninstalling));
+    assertEquals("{}", written(reset, node(1), Keys.managed("nw")).stringValue());
+  }
+
+  @Test
+  void aRerunFromAStageKeepsAnOwedInterruptAndCannotSkipIt() {
+    PackageSpec spec = view(false).spec().packages().firstEntry().getValue();
+    assertTrue(
+        written(new EntryRerun("nw", spec, Stage.APPLY), node(1), Keys.nodeState("nw"))
+            .stringValue()
+            .contains("\"changedKeys\":\"a\""));
+    assertEquals(
+        "has not finished stage interrupt",
+        ((Step.Skip) new EntryRerun("nw", spec, Stage.POST_INTERRUPT).step(node(1))).reason());
+  }
+}
