@@ -16,6 +16,10 @@
       <artifactId>nodewright-controller</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-agent</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-coordination</artifactId>
     </dependency>

@@ -32,8 +32,17 @@ class BordersTest {
               "io.javaoperatorsdk..",
               "io.nodewright.operator..",
               "io.nodewright.sandbox..",
-              "io.nodewright.agent..",
+              "io.nodewright.agent.process..",
               "io.nodewright.cli..");
+
+  @ArchTest
+  static final ArchRule ONLY_HOSTS_USE_THE_AGENT =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.nodewright.simulation.node..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.nodewright.agent..");
 
   @ArchTest
   static final ArchRule TIME_IS_VIRTUAL =

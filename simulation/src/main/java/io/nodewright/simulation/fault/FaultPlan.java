@@ -40,6 +40,11 @@ public interface FaultPlan {
     return StepFate.SUCCEEDS;
   }
 
+  /// Whether the agent keeps the markers of other versions, as earlier agents did.
+  default boolean staleMarkersCount() {
+    return false;
+  }
+
   /// Whether the kubelet never finishes a deletion of that Pod, as with a process that cannot be
   /// killed. Asked when the deletion begins; only a forced deletion ends it.
   default boolean stuckTerminating(PodFacts pod) {

@@ -1,15 +1,16 @@
 package io.nodewright.simulation.node;
 
+import io.nodewright.agent.host.StateTree;
+import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,11 +21,11 @@ public final class Host {
   private final List<StageRun> begun = new ArrayList<>();
   private final List<StageRun> worked = new ArrayList<>();
   private final List<StageRun> checked = new ArrayList<>();
-  private final SortedMap<Installation, Installed> installed = new TreeMap<>();
+  private final SortedMap<Installation, PackageFiles> packages = new TreeMap<>();
+  private final RunningState running = new RunningState();
+  private final Map<String, StateTree> agentState = new HashMap<>();
   private final Map<String, List<String>> podsOfJob = new HashMap<>();
   private final Map<String, Integer> beginnings = new HashMap<>();
-  private final Set<String> interruptsDone = new HashSet<>();
-  private final Map<String, String> rebootAsked = new HashMap<>();
   private final List<Listener> listeners = new ArrayList<>();
 
   /// Tells of every run from now on, within the event in which it happens.
@@ -49,7 +50,28 @@ public final class Host {
 
   /// What is on the disk now. Two hosts with equal answers are in the same state.
   public SortedMap<Installation, Installed> installed() {
-    return Collections.unmodifiableSortedMap(installed);
+    SortedMap<Installation, Installed> installed = new TreeMap<>();
+    packages.forEach((installation, files) -> installed.put(installation, files.contents()));
+    installed.values().removeIf(Installed.NOTHING::equals);
+    return installed;
+  }
+
+  /// What is on the disk of one package.
+  public Installed installed(Installation installation) {
+    PackageFiles files = packages.get(installation);
+    return files == null ? Installed.NOTHING : files.contents();
+  }
+
+  /// What was on the disk of a package when the things that this interrupt restarts last started:
+  /// one entry for each service, and none for a `noop`.
+  public List<Installed> inEffect(Installation installation, Interrupt.Of interrupt) {
+    return running.of(installation, interrupt);
+  }
+
+  /// When a config step last began to change that key; [Instant#MIN] if none has.
+  public Instant configChanged(Installation installation, String key) {
+    PackageFiles files = packages.get(installation);
+    return files == null ? Instant.MIN : files.configChanged(key);
   }
 
   void began(StageRun run) {
@@ -66,26 +88,35 @@ public final class Host {
     return pods.indexOf(podUid);
   }
 
-  /// Whether an interrupt of that resource id has run here to its end.
-  ///
-  /// @param bootId of the machine now: another one than when a reboot was asked for is its end
-  boolean interrupted(String interrupt, String bootId) {
-    String asked = rebootAsked.get(interrupt);
-    if (asked != null && !asked.equals(bootId)) {
-      rebootAsked.remove(interrupt);
-      interruptsDone.add(interrupt);
+  StateTree agentState(String nodeWright, InstantSource clock) {
+    return agentState.computeIfAbsent(nodeWright, _ -> new MemoryStateTree(clock));
+  }
+
+  void booted() {
+    running.booted(installed());
+  }
+
+  void restartedAll() {
+    running.restartedAll(installed());
+  }
+
+  void restarted(String unit) {
+    running.restarted(unit, installed());
+  }
+
+  void stepStarted(Script script, StageRun run) {
+    files(run).start(script, run);
+  }
+
+  void stepFinished(Script script, StageRun run) {
+    files(run).finish(script, run);
+    if (script == Script.CONFIGURE && files(run).firstConfig()) {
+      running.firstConfigured(run.installation(), run.config());
     }
-    return interruptsDone.contains(interrupt);
   }
 
-  /// An interrupt that is no reboot came to its end.
-  void interruptEnds(String interrupt) {
-    interruptsDone.add(interrupt);
-  }
-
-  /// A reboot was asked for.
-  void asksReboot(String interrupt, String bootId) {
-    rebootAsked.put(interrupt, bootId);
+  private PackageFiles files(StageRun run) {
+    return packages.computeIfAbsent(run.installation(), _ -> new PackageFiles());
   }
 
   /// How often that step began here before; counts this beginning.
@@ -95,27 +126,14 @@ public final class Host {
 
   void worked(StageRun run) {
     worked.add(run);
-    Installation key = new Installation(run.nodeWright(), run.ref().name());
-    Installed before = installed.get(key);
-    switch (run.stage()) {
-      case APPLY, UPGRADE ->
-          installed.put(
-              key,
-              new Installed(
-                  run.ref().version(), run.config(), before == null ? "" : before.configured()));
-      case CONFIG ->
-          installed.put(
-              key,
-              new Installed(
-                  before == null ? "" : before.version(), run.config(), run.ref().version()));
-      case UNINSTALL -> installed.remove(key);
-      case INTERRUPT, POST_INTERRUPT, UNINSTALL_INTERRUPT -> {}
-    }
     listeners.forEach(each -> each.happened(Moment.WORKED, run));
   }
 
   void checked(StageRun run) {
     checked.add(run);
+    if (run.stage() == Stage.CONFIG) {
+      files(run).configChecked();
+    }
     listeners.forEach(each -> each.happened(Moment.CHECKED, run));
   }
 
@@ -159,6 +177,11 @@ public final class Host {
     public StageRun {
       config = Collections.unmodifiableSortedMap(new TreeMap<>(config));
     }
+
+    /// The package that it changes.
+    public Installation installation() {
+      return new Installation(nodeWright, ref.name());
+    }
   }
 
   /// What is installed by whom.
@@ -173,10 +196,15 @@ public final class Host {
 
   /// How it is installed.
   ///
-  /// @param version that was applied or upgraded to last; empty when `config` ran without either
-  /// @param config the config files of the last stage that did something with them
-  /// @param configured version whose `config` stage ran last; empty for none
+  /// @param version what the `apply` and `upgrade` steps that really ran have left: a plain version
+  ///   only if all files are complete and of that version
+  /// @param config what `config` steps have written, by key
+  /// @param configured version whose `config` step finished last; empty for none
   public record Installed(String version, SortedMap<String, String> config, String configured) {
+
+    /// The package is not there.
+    public static final Installed NOTHING = new Installed("", new TreeMap<>(), "");
+
     public Installed {
       config = Collections.unmodifiableSortedMap(new TreeMap<>(config));
     }

@@ -81,6 +81,7 @@ public final class Machine {
     if (!on && !scrapped) {
       on = true;
       boots++;
+      host.booted();
       kubelet.start(true, statusAfter);
     }
   }

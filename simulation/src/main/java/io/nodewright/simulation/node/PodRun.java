@@ -123,15 +123,22 @@ final class PodRun {
   }
 
   /// The agent runs an interrupt once for its resource id.
-  private void interrupt(int index, StepFacts step, PodSteps.Asked asked) {
-    if (kubelet.host().interrupted(asked.id(), kubelet.bootId())) {
-      timer = kubelet.after(MAIN_TAKES, ENDS, () -> interrupted(index, step, asked));
+  private void interrupt(int index, StepFacts step, AgentInterrupt interrupt) {
+    if (!AgentCall.get(interrupt::start)) {
+      timer = kubelet.after(MAIN_TAKES, ENDS, () -> interrupted(index, step));
       return;
     }
-    if (!asked.reboot()) {
+    if (!interrupt.reboots()) {
       switch (kubelet.faults().step(step)) {
         case StepFate.Exits(Duration takes, int code) when code == 0 ->
-            timer = kubelet.after(takes, ENDS, () -> interrupted(index, step, asked));
+            timer =
+                kubelet.after(
+                    takes,
+                    ENDS,
+                    () -> {
+                      AgentCall.run(interrupt::finish);
+                      interrupted(index, step);
+                    });
         case StepFate.Hangs _ -> kubelet.counts().fired("interrupt hangs");
         case StepFate.Exits _, StepFate.OutOfMemory _, StepFate.KilledAfterWork _ -> {
           kubelet.counts().fired("interrupt failed");
@@ -142,7 +149,6 @@ final class PodRun {
     }
     switch (kubelet.faults().step(step)) {
       case StepFate.Exits(Duration takes, int code) when code == 0 -> {
-        kubelet.host().asksReboot(asked.id(), kubelet.bootId());
         boolean seesShutdown = takes.toMillis() % 2 == 0;
         timer =
             kubelet.after(
@@ -151,13 +157,12 @@ final class PodRun {
                 () -> {
                   kubelet.counts().fired("reboot by an interrupt");
                   if (seesShutdown) {
-                    interrupted(index, step, asked);
+                    interrupted(index, step);
                   }
                   kubelet.reboot();
                 });
       }
       case StepFate.Hangs _ -> {
-        kubelet.host().asksReboot(asked.id(), kubelet.bootId());
         // At once: after the calm nobody would bring it back.
         timer =
             kubelet.after(
@@ -175,10 +180,7 @@ final class PodRun {
     }
   }
 
-  private void interrupted(int index, StepFacts step, PodSteps.Asked asked) {
-    if (!asked.reboot()) {
-      kubelet.host().interruptEnds(asked.id());
-    }
+  private void interrupted(int index, StepFacts step) {
     steps.succeeded(step, files.config());
     ended(index, 0, "Completed");
   }

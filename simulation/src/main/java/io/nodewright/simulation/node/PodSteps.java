@@ -3,9 +3,7 @@ package io.nodewright.simulation.node;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.job.InterruptArgument;
 import io.nodewright.api.value.Absent;
-import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.simulation.fault.PodFacts;
 import io.nodewright.simulation.fault.StepFacts;
 import io.nodewright.simulation.fault.StepFacts.Step;
@@ -24,6 +22,7 @@ final class PodSteps {
   private final String job;
   private final int attempt;
   private final Optional<StageIdentity> identity;
+  private final Optional<AgentStage> agent;
 
   PodSteps(Kubelet kubelet, Pod pod) {
     this.kubelet = kubelet;
@@ -36,6 +35,10 @@ final class PodSteps {
             .orElse("");
     this.attempt = kubelet.host().meets(job, pod.getMetadata().getUid());
     this.identity = StageIdentity.of(pod);
+    this.agent =
+        identity
+            .filter(each -> !each.packaged().stage().isInterrupt())
+            .map(each -> new AgentStage(kubelet, each));
   }
 
   PodFacts facts() {
@@ -69,34 +72,35 @@ final class PodSteps {
                     identity.isPresent() ? "" : job));
     if (step == Step.WORK || step == Step.INTERRUPT) {
       identity.ifPresent(each -> kubelet.host().began(run(each, config)));
+      agent.ifPresent(each -> AgentCall.run(() -> each.start(run(identity.orElseThrow(), config))));
     }
     return new StepFacts(facts(), nodeWright, name, version, stage, step, earlier, kubelet.now());
   }
 
   /// A step did what it should.
   void succeeded(StepFacts step, SortedMap<String, String> config) {
+    if (identity.isEmpty()) {
+      return;
+    }
+    Host.StageRun run = run(identity.get(), config);
     switch (step.step()) {
       case COPY -> {}
-      case WORK, INTERRUPT -> identity.ifPresent(each -> kubelet.host().worked(run(each, config)));
-      case CHECK -> identity.ifPresent(each -> kubelet.host().checked(run(each, config)));
+      case WORK, INTERRUPT -> {
+        agent.ifPresent(each -> AgentCall.run(() -> each.finish(run)));
+        kubelet.host().worked(run);
+      }
+      case CHECK -> {
+        agent.ifPresent(each -> AgentCall.run(each::passChecks));
+        kubelet.host().checked(run);
+      }
     }
   }
 
-  /// What an interrupt does, and by what the host knows it again.
-  Asked interrupt(int index) {
-    List<String> args = Absent.list(pod.getSpec().getInitContainers().get(index).getArgs());
-    Interrupt interrupt = InterruptArgument.read(args.isEmpty() ? null : args.getLast());
-    boolean reboot =
-        interrupt instanceof Interrupt.Of(var type, List<String> _)
-            && type == Interrupt.Type.REBOOT;
-    String id = identity.map(StageIdentity::resourceId).orElse("");
-    return new Asked(reboot, id + " " + interrupt);
+  /// The interrupt that a container runs.
+  AgentInterrupt interrupt(int index) {
+    String argument = pod.getSpec().getInitContainers().get(index).getArgs().getLast();
+    return AgentCall.get(() -> new AgentInterrupt(kubelet, identity.orElseThrow(), argument));
   }
-
-  /// An interrupt that was asked for.
-  ///
-  /// @param id of the resource, and what is asked
-  record Asked(boolean reboot, String id) {}
 
   private Host.StageRun run(StageIdentity each, SortedMap<String, String> config) {
     return new Host.StageRun(

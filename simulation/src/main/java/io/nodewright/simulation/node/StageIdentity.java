@@ -7,6 +7,8 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.job.PackageIdentity;
 import io.nodewright.api.value.Absent;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Which stage of which package a Pod runs, as the Pod itself says: its annotation, and what its
 /// containers are told.
@@ -19,28 +21,21 @@ record StageIdentity(
     PackageIdentity packaged, String nodeWrightUid, long generation, String resourceId) {
 
   private static final String RESOURCE_ID = "SKYHOOK_RESOURCE_ID";
+  private static final Pattern OWNER =
+      Pattern.compile("-(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})-(\\d+)[-_]");
 
   static Optional<StageIdentity> of(Pod pod) {
     return PackageIdentity.parse(Absent.map(pod.getMetadata().getAnnotations()).get(Keys.PACKAGE))
         .map(packaged -> of(packaged, resourceId(pod)));
   }
 
-  /// Reads `<nodewright>-<uid>-<generation>_<package>_<version>`.
+  /// Reads `<nodewright>-<uid>-<generation>_<package>_<version>`. An interrupt may have a token
+  /// after the generation.
   private static StageIdentity of(PackageIdentity packaged, String resourceId) {
-    String prefix = packaged.nodeWright() + "-";
-    int end = resourceId.indexOf('_');
-    if (!resourceId.startsWith(prefix) || end < prefix.length()) {
-      return new StageIdentity(packaged, "", 0, resourceId);
-    }
-    String owner = resourceId.substring(prefix.length(), end);
-    int dash = owner.lastIndexOf('-');
-    return dash < 0
-        ? new StageIdentity(packaged, "", 0, resourceId)
-        : new StageIdentity(
-            packaged,
-            owner.substring(0, dash),
-            Long.parseLong(owner.substring(dash + 1)),
-            resourceId);
+    Matcher owner = OWNER.matcher(resourceId);
+    return owner.find()
+        ? new StageIdentity(packaged, owner.group(1), Long.parseLong(owner.group(2)), resourceId)
+        : new StageIdentity(packaged, "", 0, resourceId);
   }
 
   private static String resourceId(Pod pod) {

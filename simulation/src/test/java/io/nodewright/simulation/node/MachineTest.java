@@ -181,11 +181,11 @@ class MachineTest {
     cluster.createConfigMap(Map.of("a.conf", "1"));
     Installation tuning = new Installation("gpu", "tuning");
     run("apply");
-    assertEquals(new Installed("1.2.3", config("1"), ""), installed().get(tuning));
+    assertEquals(new Installed("1.2.3", new java.util.TreeMap<>(), ""), installed().get(tuning));
     run("config");
     assertEquals(new Installed("1.2.3", config("1"), "1.2.3"), installed().get(tuning));
     Host.StageRun last = cluster.machine().host().checked().getLast();
-    assertEquals("4f6c-uid", last.nodeWrightUid());
+    assertEquals(TestCluster.UID, last.nodeWrightUid());
     assertEquals(4, last.generation());
     run("uninstall");
     assertEquals(Map.of(), installed());

@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 /// A cluster of one healthy machine `n`, whose faults tests set.
 final class TestCluster implements FaultPlan {
 
+  static final String UID = "0b9f6a3e-52c1-4d7e-9a10-6c2f8e41d7b5";
+
   private static final Duration PATIENCE = Duration.ofMinutes(20);
 
   Function<StepFacts, StepFate> step = _ -> StepFate.SUCCEEDS;
@@ -256,7 +258,7 @@ final class TestCluster implements FaultPlan {
               .withImage("example/tuning:1.2.3")
               .addNewEnv()
               .withName("SKYHOOK_RESOURCE_ID")
-              .withValue("gpu-4f6c-uid-4_tuning_1.2.3")
+              .withValue("gpu-" + UID + "-4_tuning_1.2.3")
               .endEnv();
       for (String key : configKeys) {
         container

@@ -1,0 +1,94 @@
+package io.nodewright.simulation.node;
+
+import io.nodewright.agent.config.Mode;
+import io.nodewright.agent.config.PackageConfig;
+import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.record.History;
+import io.nodewright.agent.report.AgentFailure;
+import io.nodewright.agent.report.Messages;
+import io.nodewright.agent.settings.ResourceId;
+import io.nodewright.agent.step.StepDecision;
+import io.nodewright.agent.step.StepJournal;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/// The work and check containers of one Pod. The agent's [StepJournal] decides which steps run.
+final class AgentStage {
+
+  private final Kubelet kubelet;
+  private final StageIdentity identity;
+  private final Mode mode;
+
+  /// The steps that have not finished. The first one is running.
+  private final Deque<Script> remaining = new ArrayDeque<>();
+
+  AgentStage(Kubelet kubelet, StageIdentity identity) {
+    this.kubelet = kubelet;
+    this.identity = identity;
+    this.mode = Mode.of(identity.packaged().stage().word()).orElseThrow();
+  }
+
+  /// Runs up to the middle of a step, which is where a failure or a kill will find the container.
+  void start(Host.StageRun run) throws AgentFailure {
+    StepJournal journal = journal(mode);
+    if (!kubelet.faults().staleMarkersCount()) {
+      journal.begin();
+    }
+    remaining.clear();
+    remaining.addAll(Script.of(mode));
+    startNext(journal, run);
+    if (remaining.size() > 1 && run.at().toEpochMilli() % 2 == 0) {
+      finishOne(journal, run);
+    }
+  }
+
+  void finish(Host.StageRun run) throws AgentFailure {
+    StepJournal journal = journal(mode);
+    while (!remaining.isEmpty()) {
+      finishOne(journal, run);
+    }
+  }
+
+  void passChecks() throws AgentFailure {
+    journal(mode.check().orElseThrow()).checksPassed();
+  }
+
+  private void finishOne(StepJournal journal, Host.StageRun run) throws AgentFailure {
+    Script script = remaining.removeFirst();
+    kubelet.host().stepFinished(script, run);
+    journal.succeeded(script.step());
+    startNext(journal, run);
+  }
+
+  private void startNext(StepJournal journal, Host.StageRun run) throws AgentFailure {
+    while (!remaining.isEmpty()) {
+      if (journal.decide(remaining.getFirst().step(), false) != StepDecision.SKIP) {
+        kubelet.host().stepStarted(remaining.getFirst(), run);
+        return;
+      }
+      kubelet.counts().fired("step skipped");
+      remaining.removeFirst();
+    }
+  }
+
+  /// A package is named after its image, so two keys with one image share marker directories.
+  private StepJournal journal(Mode of) throws AgentFailure {
+    InstantSource clock = kubelet::now;
+    String image = identity.packaged().image();
+    PackageConfig manifest =
+        Script.manifest(
+            image.substring(image.lastIndexOf('/') + 1), identity.packaged().ref().version());
+    StateTree state = kubelet.host().agentState(identity.packaged().nodeWright(), clock);
+    Messages discarded = new Messages(OutputStream.nullOutputStream(), clock, Path.of(""));
+    return new StepJournal(
+        of,
+        manifest,
+        ResourceId.parse(identity.resourceId()),
+        state,
+        new History(state, manifest.name(), discarded, clock),
+        clock);
+  }
+}

@@ -1,0 +1,21 @@
+package io.nodewright.simulation.node;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.value.Absent;
+
+/// The only health check that simulated MaintenancePolicies have: a label marks a node as failing.
+public final class HealthLabel {
+
+  /// The label that fails the check.
+  public static final String KEY = "example.com/unhealthy";
+
+  /// The check in CEL.
+  public static final String EXPRESSION = "!('" + KEY + "' in node.metadata.labels)";
+
+  private HealthLabel() {}
+
+  /// Whether the node fails the check.
+  public static boolean fails(Node node) {
+    return Absent.map(node.getMetadata().getLabels()).containsKey(KEY);
+  }
+}

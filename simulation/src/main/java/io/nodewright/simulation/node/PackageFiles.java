@@ -1,0 +1,116 @@
+package io.nodewright.simulation.node;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// The files of one package on a host. A step damages what it writes when it starts and completes
+/// it when it succeeds, so a failed or killed step leaves partial files.
+final class PackageFiles {
+
+  private static final String PARTIAL = "partial ";
+
+  private String payload = "";
+  private String links = "";
+  private String configured = "";
+  private final SortedMap<String, String> config = new TreeMap<>();
+  private final Map<String, Instant> configChanged = new HashMap<>();
+  private boolean configChecked;
+
+  /// The versions whose uninstall removes everything: the one that was configured last, and those
+  /// that finished installing since. Any other removes only what it wrote itself. While the set is
+  /// empty, no installation is established and any version will do.
+  private final Set<String> removers = new HashSet<>();
+
+  void start(Script script, Host.StageRun run) {
+    String version = run.ref().version();
+    switch (script) {
+      case INSTALL_PAYLOAD, UPGRADE_PAYLOAD -> payload = PARTIAL + version;
+      case INSTALL_LINKS, UPGRADE_LINKS -> links = PARTIAL + version;
+      case CONFIGURE -> startConfig(run);
+      case REMOVE_LINKS -> startRemoval(version);
+      case REMOVE_PAYLOAD -> payload = removes(version, payload) ? PARTIAL + version : payload;
+      case FINISH -> {}
+    }
+  }
+
+  void finish(Script script, Host.StageRun run) {
+    String version = run.ref().version();
+    switch (script) {
+      case INSTALL_PAYLOAD, UPGRADE_PAYLOAD -> payload = version;
+      case INSTALL_LINKS, UPGRADE_LINKS -> {
+        links = version;
+        if (!removers.isEmpty()) {
+          removers.add(version);
+        }
+      }
+      case CONFIGURE -> {
+        config.clear();
+        config.putAll(run.config());
+        configured = version;
+      }
+      case REMOVE_LINKS -> links = removes(version, links) ? "" : links;
+      case REMOVE_PAYLOAD -> finishRemoval(version);
+      case FINISH -> {}
+    }
+  }
+
+  private void startConfig(Host.StageRun run) {
+    removers.clear();
+    removers.add(run.ref().version());
+    Set<String> keys = new TreeSet<>(config.keySet());
+    keys.addAll(run.config().keySet());
+    for (String key : keys) {
+      if (!Objects.equals(config.get(key), run.config().get(key))) {
+        config.put(key, PARTIAL + run.config().getOrDefault(key, "removal"));
+        configChanged.put(key, run.at());
+      }
+    }
+  }
+
+  private void startRemoval(String version) {
+    // Whatever follows an uninstall is a first installation, even if the uninstall is cancelled.
+    configChecked = false;
+    if (removers.contains(version)) {
+      removers.clear();
+    }
+    links = removes(version, links) ? PARTIAL + version : links;
+  }
+
+  private void finishRemoval(String version) {
+    payload = removes(version, payload) ? "" : payload;
+    if (removers.isEmpty()) {
+      config.clear();
+      configured = "";
+    }
+  }
+
+  private boolean removes(String version, String file) {
+    return removers.isEmpty() || file.equals(PARTIAL + version) || file.equals(version);
+  }
+
+  void configChecked() {
+    configChecked = true;
+  }
+
+  /// Whether a config stage has yet to pass its checks in this installation.
+  boolean firstConfig() {
+    return !configChecked;
+  }
+
+  Instant configChanged(String key) {
+    return configChanged.getOrDefault(key, Instant.MIN);
+  }
+
+  Host.Installed contents() {
+    String version =
+        payload.equals(links) ? payload : "payload \"%s\", links \"%s\"".formatted(payload, links);
+    return new Host.Installed(version, config, configured);
+  }
+}
