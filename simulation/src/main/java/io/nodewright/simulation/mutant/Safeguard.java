@@ -83,6 +83,8 @@ public enum Safeguard {
   SLOT_VERSION("slot-version"),
   /// `Ready` waits for a changed configMap to reach the hosts.
   READY_AFTER_CONFIG("ready-after-config"),
+  /// The agent removes the markers of other versions before it starts work.
+  STALE_MARKERS("stale-markers"),
   /// A status that is stored already is not written again.
   STATUS_SKIPPED_WHEN_EQUAL("status-skipped-when-equal");
 

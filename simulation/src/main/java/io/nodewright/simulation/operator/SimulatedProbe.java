@@ -2,18 +2,23 @@ package io.nodewright.simulation.operator;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.controller.port.HealthProbe;
+import io.nodewright.simulation.node.HealthLabel;
 import java.util.Optional;
 
-/// Scenarios have no health checks: CEL and Prometheus are tested against the real thing.
+/// Evaluates the one expression that scenarios use. CEL and Prometheus are tested against the real
+/// thing.
 final class SimulatedProbe implements HealthProbe {
   @Override
   public Optional<String> validate(String expression) {
-    throw new IllegalStateException("CEL is not simulated");
+    if (!expression.equals(HealthLabel.EXPRESSION)) {
+      throw new IllegalStateException("CEL is not simulated: " + expression);
+    }
+    return Optional.empty();
   }
 
   @Override
   public Optional<String> evaluate(String expression, Node node) {
-    return validate(expression);
+    return HealthLabel.fails(node) ? Optional.of("returned false") : validate(expression);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.nodewright.simulation.controller.Workloads;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.mutant.Safeguard;
 import io.nodewright.simulation.mutant.Safeguards;
+import io.nodewright.simulation.node.HealthLabel;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.node.Machine;
 import io.nodewright.simulation.operator.DecisionListener;
@@ -64,7 +65,13 @@ public final class World {
     this.hosts = hosts;
     this.safeguards = safeguards;
     queue = new EventQueue(scenario.begin());
-    ScenarioFaults faults = new ScenarioFaults(scenario, queue, counts);
+    ScenarioFaults faults =
+        new ScenarioFaults(scenario, queue, counts) {
+          @Override
+          public boolean staleMarkersCount() {
+            return !safeguards.on(Safeguard.STALE_MARKERS);
+          }
+        };
     AdmissionRules admission = new AdmissionRules();
     cluster = new VirtualCluster(queue, faults, counts, admission);
     admission.connect(cluster.server());
@@ -161,7 +168,10 @@ public final class World {
                 : null,
             safeguards.on(Safeguard.WINDOWS) ? scenario.maintenance().night().windows() : null,
             limit.soakSeconds() + "s",
-            null));
+            limit.healthCheck()
+                ? List.of(
+                    new MaintenancePolicySpec.HealthCheck("label", HealthLabel.EXPRESSION, null))
+                : null));
     return policy;
   }
 

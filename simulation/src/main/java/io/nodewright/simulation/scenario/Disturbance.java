@@ -1,6 +1,7 @@
 package io.nodewright.simulation.scenario;
 
 import java.time.Duration;
+import java.util.List;
 
 /// One thing that disturbs a run.
 public sealed interface Disturbance {
@@ -10,6 +11,11 @@ public sealed interface Disturbance {
 
   /// When it is felt first, from the beginning of the run.
   Duration from();
+
+  /// The lowest number above those of all given disturbances.
+  static int nextId(List<Disturbance> taken) {
+    return taken.stream().mapToInt(Disturbance::id).max().orElse(-1) + 1;
+  }
 
   /// Somebody or something does something once.
   record Act(int id, Duration from, UserAction action) implements Disturbance {

@@ -68,6 +68,9 @@ public sealed interface Fault {
   /// Steps take long.
   record SlowSteps(String node, Duration most) implements Fault {}
 
+  /// The Pods of a workload use their whole grace period, so that drains take time.
+  record SlowShutdown(String app) implements Fault {}
+
   /// How a step goes wrong.
   enum Wrong {
     /// Its work exits with 1.

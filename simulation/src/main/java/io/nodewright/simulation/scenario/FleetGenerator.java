@@ -148,11 +148,7 @@ final class FleetGenerator {
       }
     }
     if (random.roll(2, "config", nodeWright, number) == 0) {
-      draft.config(
-          files -> {
-            files.put("a.conf", "first");
-            return files;
-          });
+      draft.configKey("a.conf", "first");
     }
     if (random.roll(3, "env", nodeWright, number) == 0) {
       draft.env("first");

@@ -30,7 +30,7 @@ final class InterruptGenerator {
 
   Scenario scenario() {
     List<Disturbance> all = new ArrayList<>(of.disturbances());
-    int next = all.stream().mapToInt(Disturbance::id).max().orElse(-1) + 1;
+    int next = Disturbance.nextId(all);
     for (UserAction edit : configEdits()) {
       Duration at = random.between(FIRST, of.calm(), "edit at", next);
       all.add(new Disturbance.Act(next++, at, edit));

@@ -10,6 +10,23 @@ public record Maintenance(Night night, List<Limit> limits) {
   /// One policy.
   ///
   /// @param zone the zone that it selects; empty for all nodes
+  /// @param healthCheck whether returned nodes must pass the simulated health check
   public record Limit(
-      String name, String zone, int maxUnavailable, int maxZones, int soakSeconds) {}
+      String name,
+      String zone,
+      int maxUnavailable,
+      int maxZones,
+      int soakSeconds,
+      boolean healthCheck) {
+
+    /// A policy without a health check.
+    public Limit(String name, String zone, int maxUnavailable, int maxZones, int soakSeconds) {
+      this(name, zone, maxUnavailable, maxZones, soakSeconds, false);
+    }
+
+    /// Whether it governs the nodes of that zone.
+    public boolean selects(String nodeZone) {
+      return zone.isEmpty() || zone.equals(nodeZone);
+    }
+  }
 }

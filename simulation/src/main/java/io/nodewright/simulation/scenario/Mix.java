@@ -1,6 +1,7 @@
 package io.nodewright.simulation.scenario;
 
 import io.nodewright.simulation.random.SeededRandom;
+import java.util.Arrays;
 
 /// Of what kind the scenarios of a run of seeds are.
 public enum Mix {
@@ -14,6 +15,8 @@ public enum Mix {
   BUDGETS("budgets"),
   /// Each interrupts nodes under MaintenancePolicies, with a crash and two leaders.
   MAINTENANCE("maintenance"),
+  /// Each has a sequence of edits, rollbacks, uninstalls and resets in a small cluster.
+  CHANGES("changes"),
   /// Each has all of both, whatever its size.
   BOTH("both");
 
@@ -38,13 +41,13 @@ public enum Mix {
       }
     }
     throw new IllegalArgumentException(
-        "--only: no kind \"%s\"; there are all, interrupts, rollouts, budgets, maintenance and both"
-            .formatted(word));
+        "--only: no kind \"%s\"; use one of %s"
+            .formatted(word, Arrays.stream(values()).map(Mix::word).toList()));
   }
 
   /// Whether there is nothing that none of its scenarios has.
   public boolean hasEverything() {
-    return this == ALL || this == BOTH;
+    return this == ALL;
   }
 
   /// The scenario of a seed.
@@ -56,6 +59,7 @@ public enum Mix {
       case BUDGETS -> ScenarioGenerator.underBudget(seed, size(seed));
       case MAINTENANCE ->
           MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size(seed)));
+      case CHANGES -> ChangeGenerator.of(seed, size(seed));
       case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }
@@ -63,6 +67,9 @@ public enum Mix {
   /// How much there is in the scenario of a seed; far cheaper than the scenario.
   public Size size(long seed) {
     Size size = Size.of(new SeededRandom(seed));
+    if (this == CHANGES && size != Size.TINY) {
+      return Size.SMALL;
+    }
     return (this == INTERRUPTS || this == BUDGETS || this == MAINTENANCE) && size == Size.LARGE
         ? Size.MEDIUM
         : size;

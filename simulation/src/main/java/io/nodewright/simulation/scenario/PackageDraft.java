@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.UninstallSettings;
+import io.nodewright.api.value.Absent;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -72,29 +73,57 @@ public final class PackageDraft {
   ///
   /// @param type as in a spec; a `service` restarts one unit
   public PackageDraft interrupt(String type) {
-    interrupt = interruptOf(type);
+    interrupt = interruptOf(type, "unit");
     return this;
   }
 
-  /// Sets the interrupt that follows a change of one config file.
-  public PackageDraft configInterrupt(String file, String type) {
-    configInterrupts = Map.of(file, interruptOf(type));
+  /// Sets the interrupt that follows a change of the keys that match a pattern. A `service`
+  /// restarts another unit than the package's own interrupt does.
+  public PackageDraft configInterrupt(String pattern, String type) {
+    configInterrupts = new TreeMap<>(Absent.map(configInterrupts));
+    configInterrupts.put(pattern, interruptOf(type, "config-unit"));
     return this;
   }
 
-  private static InterruptDefinition interruptOf(String type) {
-    return new InterruptDefinition(type, type.equals("service") ? List.of("unit") : null);
+  private static InterruptDefinition interruptOf(String type, String unit) {
+    return new InterruptDefinition(type, type.equals("service") ? List.of(unit) : null);
+  }
+
+  /// Whether a key of `configInterrupts` matches a config key. Scenarios use `*` only as a prefix.
+  public static boolean matches(String pattern, String key) {
+    return pattern.startsWith("*") ? key.endsWith(pattern.substring(1)) : key.equals(pattern);
+  }
+
+  /// Sets one config key.
+  public PackageDraft configKey(String key, String text) {
+    configMap = new TreeMap<>(Absent.map(configMap));
+    configMap.put(key, text);
+    return this;
+  }
+
+  /// Removes a config key, and the `configInterrupts` entries that admission would then reject.
+  public PackageDraft withoutConfigKey(String key) {
+    Map<String, String> keys = new TreeMap<>(Absent.map(configMap));
+    keys.remove(key);
+    Map<String, InterruptDefinition> interrupts = new TreeMap<>(Absent.map(configInterrupts));
+    interrupts
+        .keySet()
+        .removeIf(pattern -> keys.keySet().stream().noneMatch(each -> matches(pattern, each)));
+    configMap = keys.isEmpty() ? null : keys;
+    configInterrupts = interrupts.isEmpty() ? null : interrupts;
+    return this;
+  }
+
+  /// Takes `configMap` and `configInterrupts` from another definition.
+  public PackageDraft configOf(PackageDefinition other) {
+    configMap = other.configMap();
+    configInterrupts = other.configInterrupts();
+    return this;
   }
 
   /// Changes the dependencies.
   public PackageDraft dependsOn(UnaryOperator<Map<String, String>> change) {
     dependsOn = changed(dependsOn, change);
-    return this;
-  }
-
-  /// Changes the config files.
-  public PackageDraft config(UnaryOperator<Map<String, String>> change) {
-    configMap = changed(configMap, change);
     return this;
   }
 

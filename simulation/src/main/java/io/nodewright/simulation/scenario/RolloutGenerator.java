@@ -46,7 +46,7 @@ final class RolloutGenerator {
             of.disturbances(),
             of.calm());
     List<Disturbance> all = new ArrayList<>(of.disturbances());
-    int next = all.stream().mapToInt(Disturbance::id).max().orElse(-1) + 1;
+    int next = Disturbance.nextId(all);
     all.addAll(new RolloutFaults(random.part("troubles"), plain, next).all());
     all.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
     return plain.with(all);

@@ -78,8 +78,13 @@ public record Scenario(
 
   /// The same with other disturbances.
   public Scenario with(List<Disturbance> others) {
+    return with(others, calm);
+  }
+
+  /// The same with other disturbances, which end at another time.
+  public Scenario with(List<Disturbance> others, Duration until) {
     return new Scenario(
-        seed, settings, nodes, policies, nodeWrights, workloads, others, calm, maintenance);
+        seed, settings, nodes, policies, nodeWrights, workloads, others, until, maintenance);
   }
 
   /// A machine.

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /// Turns a scenario's faults into the cluster's [FaultPlan]. Each fault draws its own random
 /// numbers, so removing one leaves the others unchanged.
-public final class ScenarioFaults implements FaultPlan {
+public class ScenarioFaults implements FaultPlan {
 
   private static final Duration GIVES_UP = Duration.ofSeconds(4);
 
@@ -207,6 +207,14 @@ public final class ScenarioFaults implements FaultPlan {
                 on(window, pod.at())
                     && window.fault() instanceof Fault.PodsStuck(String node)
                     && isFor(node, pod.node()));
+  }
+
+  @Override
+  public Duration endsAfterAsked(PodFacts pod) {
+    Fault slow = new Fault.SlowShutdown(pod.job());
+    return windows.stream().anyMatch(window -> on(window, pod.at()) && window.fault().equals(slow))
+        ? Duration.ofHours(1)
+        : FaultPlan.super.endsAfterAsked(pod);
   }
 
   private static boolean isFor(Fault.StepGoesWrong wrong, StepFacts step) {

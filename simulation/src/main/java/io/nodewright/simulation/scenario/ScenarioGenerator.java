@@ -25,6 +25,12 @@ public final class ScenarioGenerator {
   /// One in so many of those with interrupts has a tight budget and foreign taints.
   private static final int UNDER_BUDGET = 6;
 
+  /// One small one in so many is of [Mix#CHANGES].
+  private static final int MOSTLY_CHANGES = 12;
+
+  /// One in so many of the others gets a short sequence of changes on top of its disturbances.
+  private static final int SOME_CHANGES = 8;
+
   private final SeededRandom random;
   private final Size size;
 
@@ -37,6 +43,17 @@ public final class ScenarioGenerator {
   public static Scenario of(long seed) {
     SeededRandom random = new SeededRandom(seed);
     Size size = Size.of(random);
+    SeededRandom changes = random.part("changes");
+    if (size == Size.SMALL && changes.roll(MOSTLY_CHANGES, "mostly") == 0) {
+      return ChangeGenerator.of(seed, size);
+    }
+    Scenario scenario = ofAnyKind(seed, random, size);
+    return changes.roll(SOME_CHANGES, "some") == 0
+        ? new ChangeSequence(changes, scenario).with(1 + changes.roll(2, "length"))
+        : scenario;
+  }
+
+  private static Scenario ofAnyKind(long seed, SeededRandom random, Size size) {
     boolean interrupts =
         size != Size.LARGE && random.part("interrupts").roll(INTERRUPTING, "has") == 0;
     if (interrupts && random.part("budgets").roll(UNDER_BUDGET, "has") == 0) {

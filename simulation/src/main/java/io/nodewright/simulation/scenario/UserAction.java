@@ -12,9 +12,17 @@ public sealed interface UserAction {
   /// Sets a package's version, and that of who depends on it.
   record ChangeVersion(String nodeWright, String name, String version) implements UserAction {}
 
-  /// Sets a config file; an empty text takes it away.
+  /// Sets a config key. An empty text removes it, with any `configInterrupts` entry that would
+  /// match no key afterwards.
   record ChangeConfig(String nodeWright, String name, String key, String text)
       implements UserAction {}
+
+  /// Sets a config key, and in the same edit its entry in `configInterrupts`.
+  record AddConfigKey(String nodeWright, String name, String key, String text, String interrupt)
+      implements UserAction {}
+
+  /// Undoes the last edit of a package's config.
+  record RevertConfig(String nodeWright, String name) implements UserAction {}
 
   /// Sets a variable of a package's environment.
   record ChangeEnv(String nodeWright, String name, String value) implements UserAction {}
@@ -68,6 +76,15 @@ public sealed interface UserAction {
   record SetGate(String nodeWright, boolean required, boolean autoTaint, boolean cordonAfter)
       implements UserAction {}
 
+  /// Edits all MaintenancePolicies so that no window is open, or restores their windows.
+  record CloseWindows(boolean on) implements UserAction {}
+
+  /// Erases a NodeWright's status.
+  record WipeStatus(String nodeWright) implements UserAction {}
+
+  /// Erases a MaintenancePolicy's status.
+  record WipePolicyStatus(String policy) implements UserAction {}
+
   // Commands of the kubectl plugin.
 
   /// `package rerun`; an empty stage starts the package over.
@@ -75,6 +92,9 @@ public sealed interface UserAction {
 
   /// `reset`, on one node when it is named, else everywhere and with the batches.
   record Reset(String nodeWright, String node) implements UserAction {}
+
+  /// `reset --package`.
+  record ResetPackage(String nodeWright, String name) implements UserAction {}
 
   /// `deployment-policy reset`.
   record ResetBatches(String nodeWright) implements UserAction {}
@@ -109,6 +129,9 @@ public sealed interface UserAction {
 
   /// Sets or clears the ignore label.
   record Ignore(String node, boolean on) implements UserAction {}
+
+  /// Makes a node fail the health check of MaintenancePolicies, or pass it again.
+  record FailHealthCheck(String node, boolean on) implements UserAction {}
 
   /// A machine reboots.
   record Reboot(String node, Duration down) implements UserAction {}

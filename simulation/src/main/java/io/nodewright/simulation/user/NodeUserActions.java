@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Taint;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.Absent;
 import io.nodewright.simulation.cluster.VirtualCluster;
+import io.nodewright.simulation.node.HealthLabel;
 import io.nodewright.simulation.node.Machine;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiClient;
@@ -116,6 +117,10 @@ final class NodeUserActions {
     relabel(node, Keys.IGNORE, on ? Keys.TRUE : "");
   }
 
+  void failHealthCheck(String node, boolean on) {
+    relabel(node, HealthLabel.KEY, on ? Keys.TRUE : "");
+  }
+
   void reboot(String node, Duration down) {
     machine(node).filter(Machine::on).ifPresent(machine -> machine.reboot(down));
   }
@@ -189,6 +194,9 @@ final class NodeUserActions {
       String name = node.getMetadata().getName();
       if (Absent.map(node.getMetadata().getLabels()).containsKey(Keys.IGNORE)) {
         ignore(name, false);
+      }
+      if (HealthLabel.fails(node)) {
+        failHealthCheck(name, false);
       }
       if (Absent.list(node.getSpec().getTaints()).stream()
           .anyMatch(taint -> taint.getKey().equals(TAINT))) {

@@ -57,22 +57,6 @@ final class SpecEdits {
         });
   }
 
-  void changeConfig(UserAction.ChangeConfig edit) {
-    change(
-        edit.nodeWright(),
-        edit.name(),
-        draft ->
-            draft.config(
-                files -> {
-                  if (edit.text().isEmpty()) {
-                    files.remove(edit.key());
-                  } else {
-                    files.put(edit.key(), edit.text());
-                  }
-                  return files;
-                }));
-  }
-
   void changeEnv(UserAction.ChangeEnv edit) {
     change(edit.nodeWright(), edit.name(), draft -> draft.env(edit.value()));
   }
@@ -247,7 +231,7 @@ final class SpecEdits {
     return Map.of();
   }
 
-  private void change(String nodeWright, String name, UnaryOperator<PackageDraft> change) {
+  void change(String nodeWright, String name, UnaryOperator<PackageDraft> change) {
     packages(
         nodeWright,
         packages -> {

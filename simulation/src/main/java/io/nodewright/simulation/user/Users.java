@@ -6,6 +6,7 @@ import io.nodewright.simulation.operator.Operators;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiFailure;
+import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 
@@ -16,6 +17,9 @@ public final class Users {
   public static final String PERSON = "person";
 
   private final SpecEdits specs;
+  private final ConfigEdits config;
+  private final MaintenanceEdits maintenance;
+  private final RecordCommands records;
   private final Commands commands;
   private final NodeUserActions nodes;
   private final ObjectUserActions objects;
@@ -32,7 +36,10 @@ public final class Users {
       EventQueue queue,
       FaultCounts counts) {
     this.specs = new SpecEdits(scenario, cluster.server().as(PERSON));
-    this.commands = new Commands(cluster.server().as(PERSON));
+    this.config = new ConfigEdits(specs);
+    this.maintenance = new MaintenanceEdits(cluster.server().as(PERSON));
+    this.records = new RecordCommands(cluster.server().as(PERSON));
+    this.commands = new Commands(cluster.server().as(PERSON), records);
     this.nodes = new NodeUserActions(cluster, machines, queue);
     this.objects = new ObjectUserActions(cluster.server(), queue);
     this.operators = operators;
@@ -49,7 +56,9 @@ public final class Users {
   /// @return whether it was done
   public boolean perform(UserAction action) {
     try {
-      carryOut(action);
+      if (!carryOut(action)) {
+        return false;
+      }
       counts.fired("action " + action.getClass().getSimpleName());
       return true;
     } catch (ApiFailure refused) {
@@ -67,6 +76,7 @@ public final class Users {
     nodes.calm();
     objects.calm();
     specs.calm();
+    maintenance.restoreWindows();
     commands.calm();
   }
 
@@ -80,10 +90,13 @@ public final class Users {
     commands.calm();
   }
 
-  private void carryOut(UserAction action) {
+  /// Returns false if the plugin refuses the command.
+  private boolean carryOut(UserAction action) {
     switch (action) {
       case UserAction.ChangeVersion edit -> specs.changeVersion(edit);
-      case UserAction.ChangeConfig edit -> specs.changeConfig(edit);
+      case UserAction.ChangeConfig edit -> config.change(edit);
+      case UserAction.AddConfigKey edit -> config.add(edit);
+      case UserAction.RevertConfig edit -> config.revert(edit);
       case UserAction.ChangeEnv edit -> specs.changeEnv(edit);
       case UserAction.ChangeImage edit -> specs.changeImage(edit);
       case UserAction.ChangeAgentImage edit -> specs.changeAgentImage(edit);
@@ -100,8 +113,20 @@ public final class Users {
       case UserAction.FollowPolicy edit -> specs.followPolicy(edit);
       case UserAction.SetOrder edit -> specs.setOrder(edit);
       case UserAction.SetGate edit -> specs.setGate(edit);
-      case UserAction.Rerun rerun -> commands.rerun(rerun);
-      case UserAction.Reset(String name, String node) -> commands.reset(name, node);
+      case UserAction.CloseWindows(boolean on) when on -> maintenance.closeWindows();
+      case UserAction.CloseWindows _ -> maintenance.restoreWindows();
+      case UserAction.WipeStatus(String name) -> commands.wipeStatus(Kind.NODEWRIGHT, name);
+      case UserAction.WipePolicyStatus(String name) ->
+          commands.wipeStatus(Kind.MAINTENANCE_POLICY, name);
+      case UserAction.Rerun rerun -> {
+        return records.rerun(rerun);
+      }
+      case UserAction.Reset(String name, String node) -> {
+        return commands.reset(name, node);
+      }
+      case UserAction.ResetPackage(String name, String of) -> {
+        return records.resetPackage(name, of);
+      }
       case UserAction.ResetBatches(String name) -> commands.resetBatches(name);
       case UserAction.AddNode(String node) -> nodes.add(node);
       case UserAction.AddGatedNode add -> nodes.addGated(add);
@@ -113,6 +138,7 @@ public final class Users {
       case UserAction.Taint(String node, boolean on) -> nodes.taint(node, on);
       case UserAction.Cordon(String node, boolean on) -> nodes.cordon(node, on);
       case UserAction.Ignore(String node, boolean on) -> nodes.ignore(node, on);
+      case UserAction.FailHealthCheck(String node, boolean on) -> nodes.failHealthCheck(node, on);
       case UserAction.Reboot(String node, Duration down) -> nodes.reboot(node, down);
       case UserAction.PowerOff(String node) -> nodes.powerOff(node);
       case UserAction.PowerOn(String node) -> nodes.powerOn(node);
@@ -137,5 +163,6 @@ public final class Users {
       case UserAction.BreakWatches(Duration until, boolean empty) ->
           operators.breakWatches(until, empty);
     }
+    return true;
   }
 }

@@ -30,7 +30,6 @@ import java.util.stream.IntStream;
 /// file `a.conf` and can be uninstalled. Nodes are named `n0`, `n1` and so on; times are in
 /// seconds.
 final class ScenarioBuilder {
-  private static final int CALM = 120;
 
   private List<Scenario.NodePlan> nodes;
   private Maintenance maintenance = Maintenance.NONE;
@@ -39,6 +38,7 @@ final class ScenarioBuilder {
   private final List<Workload> workloads = new ArrayList<>();
   private final List<Disturbance> disturbances = new ArrayList<>();
   private boolean reapplyOnReboot;
+  private int calm = 120;
 
   private ScenarioBuilder(int size) {
     nodes = IntStream.range(0, size).mapToObj(i -> new Scenario.NodePlan("n" + i, "east")).toList();
@@ -89,6 +89,23 @@ final class ScenarioBuilder {
     return interrupt("reboot");
   }
 
+  /// Puts all nodes under a MaintenancePolicy `all` that lets one be unavailable. Its window is
+  /// open until a user closes it.
+  ScenarioBuilder policy(int soakSeconds) {
+    return policy(new Maintenance.Limit("all", "", 1, 1, soakSeconds));
+  }
+
+  ScenarioBuilder policy(Maintenance.Limit limit) {
+    maintenance = new Maintenance(Night.ORDINARY, List.of(limit));
+    return this;
+  }
+
+  /// Ends the faults later than after two minutes. Call it before adding any.
+  ScenarioBuilder calmAt(int second) {
+    calm = second;
+    return this;
+  }
+
   ScenarioBuilder runtimeRequired() {
     specs.replaceAll((_, spec) -> SpecDraft.withGate(spec, null, true, true, false));
     return this;
@@ -133,7 +150,7 @@ final class ScenarioBuilder {
   ScenarioBuilder from(int second, Fault fault) {
     disturbances.add(
         new Disturbance.FaultWindow(
-            disturbances.size(), Duration.ofSeconds(second), Duration.ofSeconds(CALM), fault));
+            disturbances.size(), Duration.ofSeconds(second), Duration.ofSeconds(calm), fault));
     return this;
   }
 
@@ -162,7 +179,7 @@ final class ScenarioBuilder {
         nodeWrights,
         workloads,
         disturbances,
-        Duration.ofSeconds(CALM),
+        Duration.ofSeconds(calm),
         maintenance);
   }
 
@@ -174,7 +191,7 @@ final class ScenarioBuilder {
   private static NodeWrightSpec spec(int priority) {
     PackageDraft aide =
         PackageDraft.of("1.0.0", "example/aide")
-            .config(_ -> Map.of("a.conf", "first"))
+            .configKey("a.conf", "first")
             .uninstall(true, false);
     return SpecDraft.of(
         "", 0, "", false, priority, "node", false, Map.of("aide", aide.definition()));

@@ -1,0 +1,134 @@
+package io.nodewright.simulation.scenario;
+
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.v1alpha1.NodeWrightSpec;
+import io.nodewright.api.v1alpha1.PackageDefinition;
+import io.nodewright.api.value.Absent;
+import io.nodewright.simulation.controller.Workload;
+import io.nodewright.simulation.random.SeededRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Makes a small cluster in which a [ChangeSequence] has the most to get wrong: packages with
+/// config interrupts, often a MaintenancePolicy, and sometimes a barrier or the runtime-required
+/// taint. Most have no other faults, so that rollouts advance between the changes.
+final class ChangeGenerator {
+
+  private static final List<String> INTERRUPTS =
+      List.of("reboot", "reboot", "service", "service", "restartAllServices", "noop");
+
+  private final SeededRandom random;
+  private final Scenario base;
+
+  private ChangeGenerator(SeededRandom random, Scenario base) {
+    this.random = random;
+    this.base = base;
+  }
+
+  static Scenario of(long seed, Size size) {
+    SeededRandom random = new SeededRandom(seed).part("changes");
+    Scenario cluster =
+        new ChangeGenerator(random, ScenarioGenerator.interrupting(seed, size)).cluster();
+    Scenario changed =
+        new ChangeSequence(random.part("sequence"), cluster).with(2 + random.roll(5, "length"));
+    return random.roll(2, "slow drains") == 0 ? withSlowDrains(changed) : changed;
+  }
+
+  private static Scenario withSlowDrains(Scenario of) {
+    List<Disturbance> all = new ArrayList<>(of.disturbances());
+    all.addFirst(
+        new Disturbance.FaultWindow(
+            Disturbance.nextId(all), Duration.ZERO, of.calm(), new Fault.SlowShutdown("web")));
+    return of.with(all);
+  }
+
+  private Scenario cluster() {
+    boolean faults = random.roll(3, "faults") == 0;
+    Maintenance maintenance = maintenance();
+    List<Disturbance> disturbances = new ArrayList<>(faults ? base.disturbances() : List.of());
+    if (maintenance.limits().stream().anyMatch(Maintenance.Limit::healthCheck)) {
+      addUnhealthyNode(disturbances);
+    }
+    List<NodeWright> nodeWrights =
+        base.nodeWrights().stream().limit(2).map(this::configured).toList();
+    if (nodeWrights.stream()
+        .anyMatch(each -> Absent.flag(each.getSpec().runtimeRequired(), false))) {
+      // The operator leaves no mark of its own on a node that registers with the taint.
+      disturbances.add(
+          new Disturbance.Act(
+              Disturbance.nextId(disturbances),
+              random.between(Duration.ZERO, Duration.ofSeconds(30), "joins"),
+              new UserAction.AddGatedNode("j0", "east", false)));
+    }
+    int grace = random.pick(List.of(5, 15, 30), "grace");
+    return new Scenario(
+        base.seed(),
+        base.settings(),
+        base.nodes(),
+        base.policies(),
+        nodeWrights,
+        faults
+            ? base.workloads()
+            : List.of(new Workload("web", Workload.Form.REPLICAS, 3, 0, grace, false)),
+        disturbances,
+        base.calm(),
+        maintenance);
+  }
+
+  private Maintenance maintenance() {
+    if (random.roll(2, "policy") == 0) {
+      return Maintenance.NONE;
+    }
+    return new Maintenance(
+        random.roll(4, "scheduled") == 0 ? Night.SPRING_FORWARD : Night.ORDINARY,
+        List.of(
+            new Maintenance.Limit(
+                "all",
+                "",
+                1 + random.roll(2, "unavailable"),
+                1 + random.roll(2, "zones"),
+                random.pick(List.of(0, 10, 40), "soak"),
+                random.roll(3, "health check") == 0)));
+  }
+
+  private void addUnhealthyNode(List<Disturbance> disturbances) {
+    int id = Disturbance.nextId(disturbances);
+    String node = random.pick(base.nodes(), "unhealthy").name();
+    Duration from = random.between(Duration.ofSeconds(1), Duration.ofSeconds(20), "fails");
+    Duration to = random.between(from, base.calm(), "recovers");
+    disturbances.add(new Disturbance.Act(id, from, new UserAction.FailHealthCheck(node, true)));
+    disturbances.add(new Disturbance.Act(id + 1, to, new UserAction.FailHealthCheck(node, false)));
+  }
+
+  private NodeWright configured(NodeWright from) {
+    String name = from.getMetadata().getName();
+    NodeWrightSpec spec =
+        SpecDraft.withPackages(
+            from.getSpec(),
+            packages -> {
+              packages.replaceAll((key, each) -> configured(random.part(name, key), each));
+              return packages;
+            });
+    if (random.roll(4, "barrier", name) == 0) {
+      spec = SpecDraft.withOrder(spec, 10, "all");
+    }
+    if (random.roll(6, "runtime required", name) == 0) {
+      spec = SpecDraft.withGate(spec, null, true, true, false);
+    }
+    NodeWright to = new NodeWright();
+    to.setMetadata(from.getMetadata());
+    to.setSpec(spec);
+    return to;
+  }
+
+  private static PackageDefinition configured(SeededRandom random, PackageDefinition from) {
+    PackageDraft draft =
+        PackageDraft.of(from).configKey("a.conf", "first").configKey("b.conf", "first");
+    if (random.roll(4, "config interrupt") > 0) {
+      draft.configInterrupt(
+          random.roll(4, "wildcard") == 0 ? "*.conf" : "a.conf", random.pick(INTERRUPTS, "type"));
+    }
+    return draft.definition();
+  }
+}

@@ -1,0 +1,55 @@
+package io.nodewright.simulation.user;
+
+import io.nodewright.api.v1alpha1.PackageDefinition;
+import io.nodewright.simulation.node.Host.Installation;
+import io.nodewright.simulation.scenario.PackageDraft;
+import io.nodewright.simulation.scenario.UserAction;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/// Edits of a package's `configMap`, and their reverts.
+final class ConfigEdits {
+
+  private final SpecEdits specs;
+  private final Map<Installation, PackageDefinition> beforeLastEdit = new HashMap<>();
+
+  ConfigEdits(SpecEdits specs) {
+    this.specs = specs;
+  }
+
+  void change(UserAction.ChangeConfig edit) {
+    edit(
+        edit.nodeWright(),
+        edit.name(),
+        draft ->
+            edit.text().isEmpty()
+                ? draft.withoutConfigKey(edit.key())
+                : draft.configKey(edit.key(), edit.text()));
+  }
+
+  void add(UserAction.AddConfigKey edit) {
+    edit(
+        edit.nodeWright(),
+        edit.name(),
+        draft ->
+            draft.configKey(edit.key(), edit.text()).configInterrupt(edit.key(), edit.interrupt()));
+  }
+
+  void revert(UserAction.RevertConfig edit) {
+    PackageDefinition before = beforeLastEdit.get(new Installation(edit.nodeWright(), edit.name()));
+    if (before != null) {
+      edit(edit.nodeWright(), edit.name(), draft -> draft.configOf(before));
+    }
+  }
+
+  private void edit(String nodeWright, String name, UnaryOperator<PackageDraft> change) {
+    specs.change(
+        nodeWright,
+        name,
+        draft -> {
+          beforeLastEdit.put(new Installation(nodeWright, name), draft.definition());
+          return change.apply(draft);
+        });
+  }
+}

@@ -1,0 +1,58 @@
+package io.nodewright.simulation.user;
+
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
+import io.nodewright.api.v1alpha1.MaintenancePolicySpec;
+import io.nodewright.api.v1alpha1.MaintenancePolicySpec.MaintenanceWindow;
+import io.nodewright.simulation.server.ApiClient;
+import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.server.Part;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Edits of the windows of all MaintenancePolicies.
+final class MaintenanceEdits {
+
+  /// No run takes place in July.
+  private static final List<MaintenanceWindow> CLOSED =
+      List.of(new MaintenanceWindow("0 12 1 7 *", "1h", null));
+
+  private final ApiClient client;
+  private final SortedMap<String, MaintenancePolicySpec> originals = new TreeMap<>();
+
+  MaintenanceEdits(ApiClient client) {
+    this.client = client;
+  }
+
+  void closeWindows() {
+    for (MaintenancePolicy policy : client.list(Kind.MAINTENANCE_POLICY)) {
+      MaintenancePolicySpec spec = policy.getSpec();
+      originals.putIfAbsent(policy.getMetadata().getName(), spec);
+      store(
+          policy.getMetadata().getName(),
+          new MaintenancePolicySpec(
+              spec.nodeSelector(),
+              spec.maxUnavailable(),
+              spec.topology(),
+              CLOSED,
+              spec.soak(),
+              spec.healthChecks()));
+    }
+  }
+
+  void restoreWindows() {
+    originals.forEach(this::store);
+    originals.clear();
+  }
+
+  private void store(String policy, MaintenancePolicySpec spec) {
+    client.edit(
+        Kind.MAINTENANCE_POLICY,
+        policy,
+        Part.OBJECT,
+        stored -> {
+          stored.setSpec(spec);
+          return stored;
+        });
+  }
+}

@@ -1,0 +1,207 @@
+package io.nodewright.simulation.user;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.Keys;
+import io.nodewright.api.node.NodeStates;
+import io.nodewright.api.node.ScaleDownGuards;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.value.Absent;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.scenario.UserAction;
+import io.nodewright.simulation.server.ApiClient;
+import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.server.Part;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/// The plugin's commands that edit Nodes, with the same writes as `io.nodewright.cli.edit`. Users
+/// never pass `--abandon-uninstall` or run `update-state`: those are deliberate overrides, after
+/// which no invariant could judge the host. Each method returns false if the plugin would refuse.
+final class RecordCommands {
+
+  private final ApiClient client;
+
+  RecordCommands(ApiClient client) {
+    this.client = client;
+  }
+
+  /// `package rerun`.
+  boolean rerun(UserAction.Rerun rerun) {
+    Optional<NodeWrightView> view = nodeWright(rerun.nodeWright());
+    Optional<Node> node = client.get(Kind.NODE, rerun.node());
+    if (view.isEmpty()
+        || node.isEmpty()
+        || uninstalls(node.get(), rerun.nodeWright(), rerun.name())) {
+      return false;
+    }
+    if (rerun.stage().isEmpty()) {
+      return removeEntries(node.get(), rerun.nodeWright(), rerun.name());
+    }
+    PackageSpec spec = view.get().spec().packages().get(rerun.name());
+    SortedMap<PackageRef, PackageRecord> entries =
+        new TreeMap<>(entries(node.get(), rerun.nodeWright()));
+    PackageRecord entry = spec == null ? null : entries.get(spec.ref());
+    Stage stage = Stage.of(rerun.stage()).orElseThrow();
+    if (spec == null || entry == null || skips(entries, entry, stage)) {
+      return false;
+    }
+    entries.put(spec.ref(), again(entry, spec, stage));
+    store(node.get(), rerun.nodeWright(), entries);
+    return true;
+  }
+
+  /// The plugin would allow it, but starting after an installation that has not finished is an
+  /// override too.
+  private static boolean skips(
+      SortedMap<PackageRef, PackageRecord> entries, PackageRecord entry, Stage stage) {
+    boolean superseded =
+        entries.values().stream()
+            .filter(other -> other.ref().name().equals(entry.ref().name()))
+            .anyMatch(other -> other.sequence() > entry.sequence());
+    return (entry.stage().before(stage) && entry.state() != StageState.COMPLETE)
+        || (superseded && stage != Stage.APPLY);
+  }
+
+  private static PackageRecord again(PackageRecord entry, PackageSpec spec, Stage stage) {
+    return new PackageRecord(
+        entry.ref(),
+        entry.image(),
+        entry.containerSha(),
+        stage,
+        StageState.IN_PROGRESS,
+        0,
+        spec.interrupt() instanceof Interrupt.Of && stage != Stage.POST_INTERRUPT,
+        entry.sequence(),
+        entry.unknownMembers(),
+        entry.configDigest());
+  }
+
+  /// `reset --package`.
+  boolean resetPackage(String nodeWright, String name) {
+    List<Node> nodes = client.list(Kind.NODE);
+    if (refused(nodes, nodeWright, name)) {
+      return false;
+    }
+    boolean removed = false;
+    for (Node node : nodes) {
+      removed |= removeEntries(node, nodeWright, name);
+    }
+    return removed;
+  }
+
+  /// The Node writes of `node reset`, or of `reset` if no node is named.
+  boolean reset(String nodeWright, String onNode) {
+    List<Node> nodes =
+        client.list(Kind.NODE).stream()
+            .filter(node -> onNode.isEmpty() || node.getMetadata().getName().equals(onNode))
+            .toList();
+    if (refused(nodes, nodeWright, "")) {
+      return false;
+    }
+    Optional<NodeWrightView> view = nodeWright(nodeWright);
+    for (Node node : nodes) {
+      edit(
+          node,
+          (annotations, labels) -> {
+            List.of(
+                    Keys.nodeState(nodeWright),
+                    Keys.status(nodeWright),
+                    Keys.drainStart(nodeWright),
+                    Keys.drainBlocked(nodeWright),
+                    Keys.rebooted(nodeWright),
+                    Keys.version(nodeWright))
+                .forEach(annotations::remove);
+            labels.remove(Keys.status(nodeWright));
+            if (view.filter(each -> each.spec().nodeSelector().matches(labels)).isEmpty()) {
+              releaseCordon(annotations, nodeWright);
+            }
+          });
+    }
+    return true;
+  }
+
+  /// No later run would release it. The node stays unschedulable.
+  private static void releaseCordon(Map<String, String> annotations, String nodeWright) {
+    if (annotations.remove(Keys.cordon(nodeWright)) != null
+        && annotations.keySet().stream().noneMatch(key -> key.startsWith(Keys.cordon("")))) {
+      ScaleDownGuards.read(annotations).added().forEach(annotations::remove);
+      annotations.remove(Keys.SCALE_DOWN_GUARDS);
+    }
+  }
+
+  private boolean refused(List<Node> nodes, String nodeWright, String name) {
+    return nodeWright(nodeWright).isPresent()
+        && nodes.stream().anyMatch(node -> uninstalls(node, nodeWright, name));
+  }
+
+  /// @param name of the package; empty for any
+  private static boolean uninstalls(Node node, String nodeWright, String name) {
+    return entries(node, nodeWright).values().stream()
+        .filter(entry -> name.isEmpty() || entry.ref().name().equals(name))
+        .anyMatch(PackageRecord::inUninstallCycle);
+  }
+
+  private boolean removeEntries(Node node, String nodeWright, String name) {
+    SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(entries(node, nodeWright));
+    boolean removed = entries.keySet().removeIf(ref -> ref.name().equals(name));
+    if (removed) {
+      store(node, nodeWright, entries);
+    }
+    return removed;
+  }
+
+  private void store(Node node, String nodeWright, SortedMap<PackageRef, PackageRecord> entries) {
+    edit(
+        node,
+        (annotations, _) -> {
+          if (entries.isEmpty()) {
+            annotations.remove(Keys.nodeState(nodeWright));
+          } else {
+            annotations.put(
+                Keys.nodeState(nodeWright), NodeStates.write(new NodeState.Known(entries)));
+          }
+        });
+  }
+
+  /// @param change receives the annotations and the labels
+  private void edit(Node node, BiConsumer<Map<String, String>, Map<String, String>> change) {
+    client.edit(
+        Kind.NODE,
+        node.getMetadata().getName(),
+        Part.OBJECT,
+        stored -> {
+          Map<String, String> annotations =
+              new HashMap<>(Absent.map(stored.getMetadata().getAnnotations()));
+          Map<String, String> labels = new HashMap<>(Absent.map(stored.getMetadata().getLabels()));
+          change.accept(annotations, labels);
+          stored.getMetadata().setAnnotations(annotations);
+          stored.getMetadata().setLabels(labels);
+          return stored;
+        });
+  }
+
+  private Optional<NodeWrightView> nodeWright(String name) {
+    return client.get(Kind.NODEWRIGHT, name).map(NodeWrightViews::of);
+  }
+
+  /// None if the annotation cannot be read: the plugin skips such a node.
+  private static SortedMap<PackageRef, PackageRecord> entries(Node node, String nodeWright) {
+    String text = Absent.map(node.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));
+    return text != null && NodeStates.read(text) instanceof NodeState.Known(var entries)
+        ? entries
+        : Collections.emptySortedMap();
+  }
+}
