@@ -241,10 +241,10 @@ public final class ClusterState {
                 && !owesConfigInterrupt(nodeWright, spec)));
   }
 
-  /// Scenarios use no wildcards in `configInterrupts`.
   private static boolean owesConfigInterrupt(NodeWrightView nodeWright, PackageSpec spec) {
     var changed = nodeWright.status().configUpdates().get(spec.name());
-    return changed != null && changed.stream().anyMatch(spec.configInterrupts()::containsKey);
+    return changed != null
+        && changed.stream().anyMatch(key -> !DeclaredInterrupts.matching(spec, key).isEmpty());
   }
 
   static boolean uninstallRequested(NodeWrightView nodeWright, PackageSpec spec) {

@@ -158,6 +158,11 @@ final class GateKept implements Invariant {
     return moment.mayBeUnknown(rebooted.getOrDefault(node, Instant.MIN));
   }
 
+  /// Whether the node has the runtime-required taint.
+  static boolean gated(Node node) {
+    return !gates(node).isEmpty();
+  }
+
   private static List<Taint> gates(Node node) {
     return Absent.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
         .filter(Gates::gates)

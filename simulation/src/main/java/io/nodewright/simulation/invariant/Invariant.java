@@ -2,6 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.nodewright.engine.Decision;
 import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.Change;
 import java.time.Instant;
 
@@ -22,6 +23,9 @@ interface Invariant {
   /// A reconcile decided.
   default void decided(Instant at, Decision decision, Findings findings) {}
 
-  /// The world is calm and should be settled since that time, and is not.
-  default void unsettled(ClusterState state, Instant since, Findings findings) {}
+  /// A user action succeeded. Its writes have already been reported.
+  default void acted(Moment moment, UserAction action) {}
+
+  /// The run has converged and stayed quiet.
+  default void settled(Moment moment, Findings findings) {}
 }

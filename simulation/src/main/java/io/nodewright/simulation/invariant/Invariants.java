@@ -4,6 +4,7 @@ import io.nodewright.engine.Decision;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.operator.WriteOrigin;
 import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.time.EventQueue;
@@ -11,10 +12,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Function;
 
 /// All invariants of a run. Those about what only a whole run shows are with it: V-live, V-quiet,
-/// V-crash, V-isolation.
+/// V-crash, V-isolation, V-status.
 public final class Invariants {
 
   private final EventQueue queue;
@@ -22,6 +24,7 @@ public final class Invariants {
   private final Duration lag;
   private final Duration asked;
   private final ClusterState state;
+  private final HostAudit audit;
   private final Findings findings;
   private final List<Invariant> all;
 
@@ -39,12 +42,21 @@ public final class Invariants {
     this.asked = Lag.asked(scenario);
     this.state = new ClusterState(server);
     this.findings = findings;
+    this.audit = new HostAudit(state, hosts, scenario.settings().reapplyOnReboot());
+    WriteDelays delays = new WriteDelays(scenario);
+    Windows windows = new Windows(scenario);
     this.all =
         List.of(
             new Budget(Lag.clock(scenario)),
             new MembersWork(),
             new CordonsWithinBudget(),
-            new MaintenanceLimits(scenario),
+            new MaintenanceLimits(scenario, windows),
+            new DrainsEndWithWindow(scenario.maintenance(), windows),
+            new HostsRunTheSpec(audit),
+            new PendingConfigHolds(audit),
+            new WithdrawnEdits(delays),
+            new FirstNode(delays),
+            new ServingNodesStay(scenario.settings().reapplyOnReboot()),
             new ReadyMeansDone(hosts),
             new NodeOrder(),
             new StopsStay(),
@@ -92,12 +104,31 @@ public final class Invariants {
     Moment moment = moment();
     all.forEach(each -> each.changed(moment, change, findings));
     state.apply(change);
+    audit.applied(change);
   }
 
   /// Something happened in a run of a stage.
   public void ran(String node, Host.Moment what, Host.StageRun run) {
     Moment moment = moment();
     all.forEach(each -> each.ran(moment, node, what, run, findings));
+    audit.ran(node, what, run);
+  }
+
+  /// A user action succeeded.
+  public void acted(UserAction action) {
+    Moment moment = moment();
+    all.forEach(each -> each.acted(moment, action));
+  }
+
+  /// The run has converged and stayed quiet.
+  public void settled() {
+    Moment moment = new Moment(queue.now(), state, queue.now(), lag, asked);
+    all.forEach(each -> each.settled(moment, findings));
+  }
+
+  /// What is on the hosts and in effect there, for each package that a spec governs.
+  public SortedMap<String, String> hosts() {
+    return audit.governedState();
   }
 
   /// A reconcile decided.

@@ -34,6 +34,11 @@ final class Lag {
     return latest;
   }
 
+  /// Whether a run with that lag has no fault that delays or reorders watch events.
+  static boolean healthy(Duration lag) {
+    return lag.equals(ALWAYS);
+  }
+
   /// How far the operator's clock may be off.
   static Duration clock(Scenario scenario) {
     Duration most = Duration.ZERO;

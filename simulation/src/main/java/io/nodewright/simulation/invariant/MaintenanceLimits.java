@@ -3,22 +3,30 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.Absent;
+import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.simulation.scenario.Maintenance;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.server.Change;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// Each new cordon respects the budget (V-unavailable), topology (V-topology) and windows
 /// (V-window) of the node's MaintenancePolicies. This reads the nodes, never the operator's slots.
+/// A node that is soaking or unhealthy counts as unavailable. One with the runtime-required taint
+/// is exempt.
 final class MaintenanceLimits implements Invariant {
   private final Maintenance maintenance;
-  private final Duration skew;
+  private final Windows windows;
+  private final ReturnedNodes returned;
+
+  /// Nodes that were cordoned while exempt. They took no slot, so no other cordon waited for them.
+  private final Set<String> exempt = new HashSet<>();
 
   /// When someone else last changed what matters here about each node.
   private final Map<String, Instant> foreignChanges = new HashMap<>();
@@ -42,13 +50,14 @@ final class MaintenanceLimits implements Invariant {
     }
 
     boolean under(Maintenance.Limit limit) {
-      return limit.zone().isEmpty() || limit.zone().equals(zone);
+      return limit.selects(zone);
     }
   }
 
-  MaintenanceLimits(Scenario scenario) {
+  MaintenanceLimits(Scenario scenario, Windows windows) {
     maintenance = scenario.maintenance();
-    skew = Lag.clock(scenario);
+    this.windows = windows;
+    returned = new ReturnedNodes(Lag.clock(scenario));
   }
 
   @Override
@@ -58,11 +67,23 @@ final class MaintenanceLimits implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    if (maintenance.limits().isEmpty() || !(change.after() instanceof Node stored)) {
+    if (maintenance.limits().isEmpty()) {
+      return;
+    }
+    moment
+        .createdJob(change)
+        .map(JobFacts::key)
+        .filter(job -> job.stage().isInterrupt() && !exempt.contains(job.node()))
+        .ifPresent(job -> returned.interrupted(job.node()));
+    if (change.before() instanceof Node && change.after() == null) {
+      returned.release(change.name());
+    }
+    if (!(change.after() instanceof Node stored)) {
       return;
     }
     Facts after = Facts.of(stored);
     Facts before = change.before() instanceof Node old ? Facts.of(old) : after;
+    track(stored, before, after, moment.at());
     if (!Moment.byOperator(change)) {
       if (!before.equals(after)) {
         foreignChanges.put(change.name(), moment.at());
@@ -70,10 +91,26 @@ final class MaintenanceLimits implements Invariant {
     } else if (after.cordonedByUs()
         && !before.cordonedByUs()
         && !before.unavailable()
+        && !exempt.contains(change.name())
         && known(moment, change.name())) {
       maintenance.limits().stream()
           .filter(after::under)
           .forEach(limit -> check(limit, change.name(), after.zone(), moment, findings));
+    }
+  }
+
+  private void track(Node node, Facts before, Facts after, Instant at) {
+    String name = node.getMetadata().getName();
+    returned.observeHealth(node, at);
+    if (!after.cordonedByUs()) {
+      exempt.remove(name);
+    } else if (GateKept.gated(node)) {
+      exempt.add(name);
+    }
+    if (after.ignored() || exempt.contains(name) || !before.zone().equals(after.zone())) {
+      returned.release(name);
+    } else if (before.cordonedByUs() && !after.cordonedByUs()) {
+      returned.uncordoned(name, at);
     }
   }
 
@@ -91,24 +128,28 @@ final class MaintenanceLimits implements Invariant {
         .forEach(
             (name, node) -> {
               Facts facts = Facts.of(node);
-              if (facts.under(limit) && facts.unavailable() && known(moment, name)) {
+              if (!facts.under(limit) || !known(moment, name) || exempt.contains(name)) {
+                return;
+              }
+              boolean recovering = returned.holdsSlot(name, limit, moment);
+              if (facts.unavailable() || recovering) {
                 unavailable.add(name);
-                if (facts.cordonedByUs() && !facts.ignored()) {
-                  zones.add(facts.zone());
-                }
+              }
+              if (recovering || (facts.unavailable() && facts.cordonedByUs() && !facts.ignored())) {
+                zones.add(facts.zone());
               }
             });
     String prefix = "%s is cordoned under %s: ".formatted(cordoned, limit);
     List.of(id(), "V-topology", "V-window").forEach(findings::checked);
-    if (unavailable.size() > limit.maxUnavailable()) {
-      findings.violated(id(), moment.at(), prefix + unavailable + " are unavailable");
+    boolean limited = !returned.mayBeUnhealthy(cordoned, moment);
+    if (limited && unavailable.size() > limit.maxUnavailable()) {
+      findings.violated(
+          id(), moment.at(), prefix + unavailable + " are unavailable, soaking or unhealthy");
     }
-    if (zones.size() > limit.maxZones()) {
+    if (limited && zones.size() > limit.maxZones()) {
       findings.violated("V-topology", moment.at(), prefix + zones + " are disrupted");
     }
-    if (!maintenance
-        .night()
-        .openDuring(moment.decidedAt().minus(skew), moment.decidedAt().plus(skew))) {
+    if (!windows.mayBeOpen(moment.decidedAt(), moment.decidedAt())) {
       findings.violated("V-window", moment.at(), prefix + "no window is open");
     }
   }

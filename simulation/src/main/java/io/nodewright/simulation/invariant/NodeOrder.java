@@ -53,6 +53,8 @@ final class NodeOrder implements Invariant {
           && Absent.map(status.nodePriority()).isEmpty()
           && (status.nodeOrderOffset() == null || status.nodeOrderOffset() == 0)) {
         handed.restart(); // a person's full reset
+      } else if (status == null && old != null) {
+        handed.restart(); // V-first judges what the Jobs get after a wipe
       }
     }
   }

@@ -2,7 +2,6 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.nodewright.api.value.Absent;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.ordering.Sequencing;
@@ -89,7 +88,7 @@ final class Order implements Invariant {
             .anyMatch(name -> moment.possible(Fact.holdsBack(other.name(), name)));
   }
 
-  private static boolean earlier(NodeWrightView other, NodeWrightView subject) {
+  static boolean earlier(NodeWrightView other, NodeWrightView subject) {
     int byPriority = Integer.compare(other.spec().priority(), subject.spec().priority());
     return byPriority != 0 ? byPriority < 0 : other.name().compareTo(subject.name()) < 0;
   }
@@ -108,17 +107,25 @@ final class Order implements Invariant {
     if (other.disabled()) {
       return Optional.empty();
     }
-    // A cordoned node under a MaintenancePolicy passes barriers, to free its slot.
-    boolean passes =
-        !state.server().list(Kind.MAINTENANCE_POLICY).isEmpty()
-            && node.getSpec() != null
-            && Absent.flag(node.getSpec().getUnschedulable(), false);
-    return held(moment, other, subject, node)
-        .filter(name -> !passes || name.equals(node.getMetadata().getName()))
-        .filter(name -> moment.knewLatest("Node", name))
+    return waitsFor(moment, other, subject, node)
         .filter(name -> moment.known(Fact.holdsBack(other.name(), name)))
         .findFirst()
         .map(name -> other.name() + " is not complete on " + name);
+  }
+
+  /// The nodes on which the decision must have required `other` to be complete.
+  static Stream<String> waitsFor(
+      Moment moment, NodeWrightView other, NodeWrightView subject, Node node) {
+    boolean passes = passesBarriers(moment, node);
+    return held(moment, other, subject, node)
+        .filter(name -> !passes || name.equals(node.getMetadata().getName()))
+        .filter(name -> moment.knewLatest("Node", name));
+  }
+
+  /// A cordoned node under a MaintenancePolicy waits for no other node, which may need its slot.
+  static boolean passesBarriers(Moment moment, Node node) {
+    return !moment.state().server().list(Kind.MAINTENANCE_POLICY).isEmpty()
+        && UncordonAlone.cordoned(node);
   }
 
   /// Names of the nodes on which another NodeWright holds the subject back from this node.

@@ -80,7 +80,7 @@ final class ReadyMeansDone implements Invariant {
     return state.vouched(view.name(), spec.ref(), node.getMetadata().getName());
   }
 
-  private static boolean ready(NodeWrightView view) {
+  static boolean ready(NodeWrightView view) {
     return view.status().conditions().stream()
         .anyMatch(
             each ->

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,9 @@ public final class Run {
           && settles(
               Collections.max(List.of(calm, scenario.maintenance().night().lastOpening())))) {
         staysQuiet();
+        if (!findings.broken()) {
+          invariants.settled();
+        }
       }
     } catch (RuntimeException bug) {
       findings.violated("no-bug", world.queue().now(), Bug.shown(bug));
@@ -110,6 +114,7 @@ public final class Run {
         findings,
         world.counts(),
         FinalState.of(invariants.state(), world.cluster()),
+        invariants.hosts(),
         plan.writes(),
         observer.fingerprint());
   }
@@ -124,6 +129,9 @@ public final class Run {
               () -> {
                 boolean done = world.users().perform(act.action());
                 observer.action(world.queue().now(), act, done);
+                if (done) {
+                  invariants.acted(act.action());
+                }
               });
     }
   }
@@ -265,6 +273,7 @@ public final class Run {
   /// What came of a run.
   ///
   /// @param end the world as it is in the end, for comparisons of runs
+  /// @param hosts what the specs govern on the hosts in the end
   /// @param writes how many writes operators began
   /// @param fingerprint of all that happened; equal runs have equal ones
   public record Outcome(
@@ -272,6 +281,7 @@ public final class Run {
       Findings findings,
       FaultCounts faults,
       FinalState end,
+      SortedMap<String, String> hosts,
       long writes,
       long fingerprint) {
 

@@ -5,6 +5,8 @@ import io.nodewright.simulation.invariant.Findings;
 import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Scenario;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// All that is done with one seed: its run, and for some seeds comparisons of runs.
 public final class SeedRun {
@@ -22,18 +24,26 @@ public final class SeedRun {
   /// Runs the scenario of a seed.
   public static Result of(Scenario scenario, Safeguards safeguards) {
     long seed = scenario.seed();
-    Run.Outcome outcome = Run.of(scenario, safeguards, WritePlan.none(), new RunObserver());
-    Findings compared = new Findings();
-    if (outcome.right() && Math.floorMod(seed, CRASHES) == 0) {
+    Result result = once(scenario, safeguards, new RunObserver());
+    Findings compared = result.compared();
+    if (result.right() && Math.floorMod(seed, CRASHES) == 0) {
       new CrashComparison(safeguards, compared).sample(scenario, SAMPLES);
     }
     // Under a MaintenancePolicy a sick node is meant to hold the others.
-    if (outcome.right()
+    if (result.right()
         && Math.floorMod(seed, ISOLATIONS) == 1
         && scenario.maintenance().limits().isEmpty()) {
       new IsolationComparison(safeguards, compared).compare(scenario);
     }
-    return new Result(seed, outcome.findings(), compared, outcome.faults());
+    return result;
+  }
+
+  /// Runs the scenario, and compares it only with the same scenario without its status wipes.
+  static Result once(Scenario scenario, Safeguards safeguards, RunObserver observer) {
+    Run.Outcome outcome = Run.of(scenario, safeguards, WritePlan.none(), observer);
+    Findings compared = new Findings();
+    StatusComparison.compare(outcome, safeguards, compared);
+    return new Result(scenario.seed(), outcome.findings(), compared, outcome.faults());
   }
 
   /// What came of a seed.
@@ -47,13 +57,16 @@ public final class SeedRun {
       return run.violations().isEmpty() && compared.violations().isEmpty();
     }
 
+    /// All violations. Those of comparisons come first, because they name the cause.
+    public List<Findings.Violation> violations() {
+      return Stream.concat(compared.violations().stream(), run.violations().stream()).toList();
+    }
+
     /// The first violation.
     ///
     /// @throws java.util.NoSuchElementException when there is none
     public Findings.Violation first() {
-      return run.violations().isEmpty()
-          ? compared.violations().getFirst()
-          : run.violations().getFirst();
+      return violations().getFirst();
     }
   }
 }

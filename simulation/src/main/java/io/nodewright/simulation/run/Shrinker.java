@@ -1,7 +1,6 @@
 package io.nodewright.simulation.run;
 
 import io.nodewright.simulation.mutant.Safeguards;
-import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Scenario;
 import java.time.Duration;
@@ -56,10 +55,7 @@ public final class Shrinker {
   }
 
   private boolean fails(Scenario scenario, String invariant) {
-    return Run.of(scenario, safeguards, WritePlan.none(), new RunObserver())
-        .findings()
-        .violations()
-        .stream()
+    return SeedRun.once(scenario, safeguards, new RunObserver()).violations().stream()
         .anyMatch(violation -> violation.id().equals(invariant));
   }
 }

@@ -1,7 +1,6 @@
 package io.nodewright.simulation.run;
 
 import io.nodewright.simulation.mutant.Safeguard;
-import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Mix;
 import io.nodewright.simulation.scenario.Scenario;
 import java.io.PrintStream;
@@ -35,7 +34,7 @@ public final class SimulateMain {
         --seed S      print the timeline of one seed
         --without ..  omit these disturbances from that seed
         --only KIND   scenario kind: interrupts, rollouts (policies, ordering, taints), both,
-                      budgets or maintenance
+                      budgets, maintenance or changes (edits, rollbacks, resets, lost statuses)
         --mutant NAME disable one safeguard, which should cause a violation. One of:
       """;
 
@@ -81,11 +80,9 @@ public final class SimulateMain {
 
   private int one(Options options) {
     Scenario scenario = options.mix().scenario(options.one()).without(options.without());
-    Run.Outcome outcome =
-        Run.of(
-            scenario, options.safeguards(), WritePlan.none(), new Timeline(scenario, out::println));
+    SeedRun.Result outcome =
+        SeedRun.once(scenario, options.safeguards(), new Timeline(scenario, out::println));
     outcome
-        .findings()
         .violations()
         .forEach(
             each -> out.println("%s at %s: %s".formatted(each.id(), each.at(), each.sentence())));
@@ -119,6 +116,9 @@ public final class SimulateMain {
     boolean meetsAll =
         tally.seeds() >= ALL_MET && options.mutant() == null && options.mix().hasEverything();
     List<String> zeros = meetsAll ? report.zeros() : List.of();
+    tally
+        .failuresByInvariant()
+        .forEach((id, seeds) -> out.println("%s failed in %d seeds".formatted(id, seeds)));
     zeros.forEach(zero -> out.println("coverage gap: " + zero));
     out.println(
         String.format(
@@ -136,8 +136,8 @@ public final class SimulateMain {
     var first = result.first();
     out.println(
         "seed %d: %s at %s: %s".formatted(result.seed(), first.id(), first.at(), first.sentence()));
-    if (result.compared().broken()) {
-      return; // of a comparison: the scenario itself is undisturbed
+    if (result.compared().broken() && !first.id().equals(StatusComparison.ID)) {
+      return; // it was another scenario that failed
     }
     Scenario whole = options.mix().scenario(result.seed());
     Set<Integer> needless = new Shrinker(options.safeguards()).leftOut(whole, first.id());

@@ -1,5 +1,6 @@
 package io.nodewright.simulation.run;
 
+import io.nodewright.simulation.invariant.Findings;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -39,6 +40,18 @@ public final class Tally {
   /// Those that failed, by seed.
   public Collection<SeedRun.Result> failed() {
     return Collections.unmodifiableCollection(failed.values());
+  }
+
+  /// How many seeds violated each invariant. One seed may violate several at once.
+  public SortedMap<String, Integer> failuresByInvariant() {
+    SortedMap<String, Integer> seeds = new TreeMap<>();
+    for (SeedRun.Result result : failed.values()) {
+      result.violations().stream()
+          .map(Findings.Violation::id)
+          .distinct()
+          .forEach(id -> seeds.merge(id, 1, Integer::sum));
+    }
+    return seeds;
   }
 
   /// What they met.

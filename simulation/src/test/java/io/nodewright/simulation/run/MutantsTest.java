@@ -63,6 +63,7 @@ class MutantsTest {
       SHARED_BUDGET,             V-unavailable, TWO_LEADERS_WANT_THE_LAST_SLOT,
       SLOT_VERSION,              V-unavailable, TWO_LEADERS_WANT_THE_LAST_SLOT,
       TOPOLOGY,                  V-topology,   CLOCKS_GO_FORWARD,
+      STALE_MARKERS,             V-running,    ROLLBACK_AFTER_AN_UPGRADE,
       WINDOWS,                   V-window,     CLOCKS_GO_BACK,
       """;
 

@@ -165,7 +165,24 @@ enum NamedScenario {
           .runtimeRequired()
           .at(29, new UserAction.KillOperator(ofSeconds(5)))
           .at(30, new UserAction.AddNode("n1"))),
-  CANARY_FAILS(nodes(3).canaryPolicy().from(0, new Fault.NodesFail("alpha", "", 1)));
+  CANARY_FAILS(nodes(3).canaryPolicy().from(0, new Fault.NodesFail("alpha", "", 1))),
+
+  HELD_EDIT_REQUIRES_A_REBOOT(ChangeScenarios.heldEditRequiresAReboot()),
+  ROLLBACK_AFTER_A_FAILED_UPGRADE(ChangeScenarios.rollbackAfterAFailedUpgrade()),
+  ROLLBACK_AFTER_AN_UPGRADE(ChangeScenarios.rollbackAfterAnUpgrade()),
+  UNINSTALL_CANCELLED(ChangeScenarios.uninstallCancelled()),
+  UNINSTALL_DURING_A_PENDING_UPGRADE(ChangeScenarios.uninstallDuringAPendingUpgrade()),
+  DELETION_DURING_A_PENDING_UPGRADE(ChangeScenarios.deletionDuringAPendingUpgrade()),
+  STATUS_LOST_WHILE_A_REBOOT_IS_OWED(ChangeScenarios.statusLostWhileARebootIsOwed()),
+  STATUS_LOST_DURING_A_ROLLOUT(ChangeScenarios.statusLostDuringARollout()),
+  FIRST_NODE_IS_HELD_BY_A_POLICY(ChangeScenarios.firstNodeIsHeldByAPolicy()),
+  RESET_OF_SERVING_NODES(ChangeScenarios.resetOfServingNodes()),
+  WINDOW_CLOSES_AFTER_A_ROLLBACK(ChangeScenarios.windowClosesAfterARollback()),
+  EDIT_REVERTED_BEFORE_IT_BEGAN(ChangeScenarios.editRevertedBeforeItBegan()),
+  BARRIER_AND_SUCCESSOR_EDITED_TOGETHER(ChangeScenarios.barrierAndSuccessorEditedTogether()),
+  NEW_NODE_FINISHES_DURING_A_HELD_EDIT(ChangeScenarios.newNodeFinishesDuringAHeldEdit()),
+  POLICY_STATUS_LOST_DURING_A_SOAK(ChangeScenarios.policyStatusLostDuringASoak()),
+  POLICY_STATUS_LOST_WITH_AN_UNHEALTHY_NODE(ChangeScenarios.policyStatusLostWithAnUnhealthyNode());
 
   @SuppressWarnings("ImmutableEnumChecker") // only read after construction
   private final ScenarioBuilder builder;

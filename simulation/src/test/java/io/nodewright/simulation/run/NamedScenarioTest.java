@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.job.JobViews;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.simulation.mutant.Safeguards;
-import io.nodewright.simulation.operator.WritePlan;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.server.Change;
 import java.util.ArrayList;
@@ -46,7 +45,7 @@ class NamedScenarioTest {
   private static void run(Scenario scenario, RunObserver observer) {
     assertEquals(
         List.of(),
-        Run.of(scenario, Safeguards.ALL, WritePlan.none(), observer).findings().violations(),
+        SeedRun.once(scenario, Safeguards.ALL, observer).violations(),
         "timing " + scenario.seed());
   }
 }

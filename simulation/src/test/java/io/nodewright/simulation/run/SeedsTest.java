@@ -59,6 +59,11 @@ class SeedsTest {
   }
 
   @Test
+  void changesSlice() {
+    assertEquals(List.of(), failing(Mix.CHANGES, FIRST, 15));
+  }
+
+  @Test
   void mostSeedsHaveSeveralNodesAndNodeWrights() {
     long usual =
         LongStream.range(0, 500)

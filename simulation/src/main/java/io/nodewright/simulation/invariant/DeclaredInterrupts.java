@@ -1,0 +1,65 @@
+package io.nodewright.simulation.invariant;
+
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.node.Host.Installation;
+import io.nodewright.simulation.scenario.PackageDraft;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Which changes of config keys declare an interrupt, from the history of the specs. The entry in
+/// `configInterrupts` must match the key in the edit that changes it, and stay in the spec. So a
+/// key that is removed together with its entry declares none, and neither does an entry that is
+/// added afterwards.
+final class DeclaredInterrupts {
+
+  /// Changes that reach a host from `since` on need these interrupts.
+  record Declaration(List<Interrupt.Of> interrupts, Instant since) {}
+
+  private final Map<Installation, SortedMap<String, Declaration>> declared = new HashMap<>();
+  private final Map<Installation, SortedMap<String, String>> lastConfig = new HashMap<>();
+
+  /// The declarations of a package, by key. A removed key that a wildcard matches is among them.
+  SortedMap<String, Declaration> of(Installation installation) {
+    return declared.getOrDefault(installation, Collections.emptySortedMap());
+  }
+
+  void specStored(NodeWrightView view, Instant at) {
+    for (PackageSpec spec : view.spec().packages().values()) {
+      update(new Installation(view.name(), spec.name()), spec, at);
+    }
+  }
+
+  private void update(Installation installation, PackageSpec spec, Instant at) {
+    SortedMap<String, Declaration> byKey =
+        declared.computeIfAbsent(installation, _ -> new TreeMap<>());
+    Map<String, String> before = lastConfig.getOrDefault(installation, new TreeMap<>());
+    lastConfig.put(installation, spec.configMap());
+    Set<String> keys = new TreeSet<>(byKey.keySet());
+    keys.addAll(before.keySet());
+    keys.addAll(spec.configMap().keySet());
+    for (String key : keys) {
+      List<Interrupt.Of> interrupts = matching(spec, key);
+      byKey.computeIfPresent(key, (_, old) -> old.interrupts().equals(interrupts) ? old : null);
+      if (!interrupts.isEmpty() && !Objects.equals(before.get(key), spec.configMap().get(key))) {
+        byKey.putIfAbsent(key, new Declaration(interrupts, at));
+      }
+    }
+  }
+
+  static List<Interrupt.Of> matching(PackageSpec spec, String key) {
+    return spec.configInterrupts().entrySet().stream()
+        .filter(entry -> PackageDraft.matches(entry.getKey(), key))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+}

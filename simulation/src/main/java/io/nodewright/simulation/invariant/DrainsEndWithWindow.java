@@ -1,0 +1,135 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.nodewright.api.value.Absent;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.scenario.Maintenance;
+import io.nodewright.simulation.server.Change;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// V-window: a node that is only draining when the window closes is not interrupted. The drain
+/// ended outside the window if a Pod that held it left then, and the node had no Job since it was
+/// cordoned.
+final class DrainsEndWithWindow implements Invariant {
+
+  private record Departure(Pod pod, Instant at) {}
+
+  /// One cordon of ours on a node that had no work in progress.
+  private static final class Drain {
+    private final Instant cordoned;
+    private final List<Departure> departures = new ArrayList<>();
+    private boolean hadJob;
+
+    /// When it ended, if no window was open from then until the first Job.
+    private Instant endedOutside = Instant.MAX;
+
+    Drain(Instant cordoned) {
+      this.cordoned = cordoned;
+    }
+  }
+
+  private final Maintenance maintenance;
+  private final Windows windows;
+  private final Map<String, Drain> drains = new HashMap<>();
+  private final Map<String, Instant> podsCreated = new HashMap<>();
+
+  DrainsEndWithWindow(Maintenance maintenance, Windows windows) {
+    this.maintenance = maintenance;
+    this.windows = windows;
+  }
+
+  @Override
+  public String id() {
+    return "V-window";
+  }
+
+  @Override
+  public void changed(Moment moment, Change<?> change, Findings findings) {
+    if (maintenance.limits().isEmpty()) {
+      return;
+    }
+    if (change.object() instanceof Node) {
+      node(moment, change);
+    } else if (change.object() instanceof Pod pod && WorkloadPods.isOne(pod)) {
+      pod(moment, change, pod);
+    } else if (Moment.byOperator(change)) {
+      moment.createdJob(change).ifPresent(job -> job(moment, job, findings));
+    }
+  }
+
+  private void node(Moment moment, Change<?> change) {
+    if (!(change.after() instanceof Node after) || !cordoned(after) || !governed(after)) {
+      drains.remove(change.name());
+    } else if (change.before() instanceof Node before
+        && !cordoned(before)
+        && moment.state().jobs().stream().noneMatch(job -> inProgress(moment, job, after))) {
+      drains.put(change.name(), new Drain(moment.at()));
+    }
+  }
+
+  private static boolean cordoned(Node node) {
+    return UncordonAlone.held(Absent.map(node.getMetadata().getAnnotations()));
+  }
+
+  private boolean governed(Node node) {
+    String zone = Absent.map(node.getMetadata().getLabels()).getOrDefault("zone", "");
+    return !GateKept.gated(node)
+        && maintenance.limits().stream().anyMatch(limit -> limit.selects(zone));
+  }
+
+  /// The failed Job of an abandoned version is not work in progress.
+  private static boolean inProgress(Moment moment, JobFacts job, Node node) {
+    NodeWrightView view = moment.state().nodeWrights().get(job.key().nodeWright());
+    PackageSpec spec = view == null ? null : view.spec().packages().get(job.key().ref().name());
+    boolean current = spec != null && spec.ref().equals(job.key().ref());
+    return job.key().node().equals(node.getMetadata().getName())
+        && (job.unfinished() || (current && !(job.phase() instanceof JobPhase.Complete)));
+  }
+
+  private void pod(Moment moment, Change<?> change, Pod pod) {
+    Instant created = podsCreated.computeIfAbsent(pod.getMetadata().getUid(), _ -> moment.at());
+    Drain drain = drains.get(pod.getSpec().getNodeName());
+    if (drain != null
+        && created.plus(moment.lag()).isBefore(drain.cordoned)
+        && change.before() instanceof Pod before
+        && WorkloadPods.alive(before)
+        && !(change.after() instanceof Pod after && WorkloadPods.alive(after))) {
+      drain.departures.add(new Departure(before, moment.at()));
+    }
+  }
+
+  private void job(Moment moment, JobFacts job, Findings findings) {
+    Drain drain = drains.get(job.key().node());
+    NodeWrightView view = moment.state().nodeWrights().get(job.key().nodeWright());
+    if (drain == null || view == null) {
+      return;
+    }
+    if (!drain.hadJob) {
+      drain.hadJob = true;
+      for (Departure each : drain.departures) {
+        if (WorkloadPods.holds(each.pod(), view) && !windows.mayBeOpen(each.at(), moment.at())) {
+          drain.endedOutside = each.at();
+        }
+      }
+    }
+    if (job.key().stage().isInterrupt()) {
+      findings.checked(id());
+      if (drain.endedOutside.isBefore(moment.at())
+          && !windows.mayBeOpen(drain.endedOutside, moment.at())) {
+        findings.violated(
+            id(),
+            moment.at(),
+            "%s is interrupted outside the window, though it was still draining at %s"
+                .formatted(job.key().node(), drain.endedOutside));
+      }
+    }
+  }
+}

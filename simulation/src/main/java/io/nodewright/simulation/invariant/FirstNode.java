@@ -1,0 +1,197 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.value.Absent;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.node.Host.Installation;
+import io.nodewright.simulation.scenario.UserAction;
+import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// V-first: in each rollout of a package version, exactly one node runs with `SKYHOOK_NODE_ORDER`
+/// 0, and it is the first to start. The numbers are read from the Jobs; [PackageRollouts] decides
+/// which rollout a Job belongs to.
+///
+/// Nodes that start together are a tie, so the Job with 0 may be created just after another. Faults
+/// may delay it further. Only a user who changes a Node or NodeWright in that gap can prevent it.
+final class FirstNode implements Invariant {
+
+  private final WriteDelays delays;
+  private final SortedMap<Installation, PackageRollouts> packages = new TreeMap<>();
+  private Instant lastUserChange = Instant.MIN;
+
+  FirstNode(WriteDelays delays) {
+    this.delays = delays;
+  }
+
+  @Override
+  public String id() {
+    return "V-first";
+  }
+
+  @Override
+  public void changed(Moment moment, Change<?> change, Findings findings) {
+    packages.forEach((of, rollouts) -> checkDeadline(moment, of, rollouts, findings));
+    if (change.after() instanceof Job created && Moment.byOperator(change)) {
+      moment.createdJob(change).ifPresent(job -> created(moment, job.key(), created, findings));
+    } else if (change.kind() == Kind.NODEWRIGHT && !Moment.byOperator(change)) {
+      specChanged(moment, change);
+    } else if (change.kind() == Kind.NODE) {
+      packages.forEach((of, rollouts) -> nodeChanged(moment, change, of, rollouts));
+    }
+  }
+
+  @Override
+  public void acted(Moment moment, UserAction action) {
+    packages.forEach(
+        (of, rollouts) -> {
+          if (action.equals(new UserAction.Reset(of.nodeWright(), ""))
+              || action.equals(new UserAction.ResetPackage(of.nodeWright(), of.packageName()))) {
+            rollouts.reset(moment.at());
+          }
+        });
+  }
+
+  @Override
+  public void settled(Moment moment, Findings findings) {
+    packages.forEach(
+        (of, rollouts) ->
+            rollouts
+                .waitingForZero()
+                .filter(first -> !preventable(moment, first))
+                .ifPresent(first -> missing(moment, of, first, findings)));
+  }
+
+  private void checkDeadline(
+      Moment moment, Installation of, PackageRollouts rollouts, Findings findings) {
+    Optional<PackageRollouts.Start> first = rollouts.waitingForZero();
+    if (first.isEmpty()) {
+      return;
+    }
+    if (preventable(moment, first.get())) {
+      rollouts.excuseZero();
+    } else if (moment.at().isAfter(first.get().at().plus(WriteDelays.USUAL))
+        && !delays.possible(first.get().at(), moment.at())) {
+      missing(moment, of, first.get(), findings);
+      rollouts.excuseZero();
+    }
+  }
+
+  private boolean preventable(Moment moment, PackageRollouts.Start first) {
+    Instant nodeChange = moment.state().lastTouched("Node");
+    return !lastUserChange.isBefore(first.knew()) || !nodeChange.isBefore(first.knew());
+  }
+
+  private void missing(
+      Moment moment, Installation of, PackageRollouts.Start first, Findings findings) {
+    findings.violated(
+        id(),
+        moment.at(),
+        "%s was the first to start %s %s of %s, with order %d, and no node started with 0"
+            .formatted(
+                first.node(), of.packageName(), first.version(), of.nodeWright(), first.order()));
+  }
+
+  private void created(Moment moment, JobKey key, Job job, Findings findings) {
+    PackageRollouts rollouts =
+        packages.computeIfAbsent(
+            new Installation(key.nodeWright(), key.ref().name()), _ -> new PackageRollouts());
+    if (key.stage().inUninstallLane()) {
+      rollouts.uninstalling(key.node(), moment.at());
+      return;
+    }
+    if (key.stage().isInterrupt()) {
+      return;
+    }
+    findings.checked(id());
+    var start =
+        new PackageRollouts.Start(
+            key.node(),
+            key.ref().version(),
+            order(job),
+            moment.at(),
+            moment.decidedAt().minus(moment.lag()));
+    NodeWrightView view = moment.state().nodeWrights().get(key.nodeWright());
+    PackageSpec spec = view == null ? null : view.spec().packages().get(key.ref().name());
+    boolean installs = key.stage() == Stage.APPLY || key.stage() == Stage.UPGRADE;
+    Optional<String> rival =
+        installs && spec != null && spec.ref().equals(key.ref())
+            ? rollouts.installs(start)
+            : rollouts.continues(start);
+    rival.ifPresent(
+        other ->
+            findings.violated(
+                id(),
+                moment.at(),
+                "%s runs %s of %s of %s with order 0, which %s had in the same rollout"
+                    .formatted(
+                        key.node(), key.stage().word(), key.ref().key(), key.nodeWright(), other)));
+  }
+
+  private static int order(Job job) {
+    return job.getSpec().getTemplate().getSpec().getInitContainers().stream()
+        .flatMap(container -> Absent.list(container.getEnv()).stream())
+        .filter(variable -> variable.getName().equals("SKYHOOK_NODE_ORDER"))
+        .map(variable -> Integer.valueOf(variable.getValue()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void specChanged(Moment moment, Change<?> change) {
+    if (change.before() instanceof NodeWright before
+        && change.after() instanceof NodeWright after
+        && !Objects.equals(before.getStatus(), after.getStatus())) {
+      return; // a status is only a report
+    }
+    lastUserChange = moment.at();
+    packages.forEach(
+        (of, rollouts) -> {
+          if (of.nodeWright().equals(change.name())
+              && !version(change.before(), of).equals(version(change.after(), of))) {
+            rollouts.mayRestart(moment.at());
+          }
+        });
+  }
+
+  private static String version(@Nullable HasMetadata object, Installation of) {
+    return object instanceof NodeWright nodeWright
+        ? VersionsSeen.of(nodeWright).byPackage().getOrDefault(of.packageName(), "")
+        : "";
+  }
+
+  /// A rollout is over when none of its nodes has a record of the package any more.
+  private static void nodeChanged(
+      Moment moment, Change<?> change, Installation of, PackageRollouts rollouts) {
+    if (!rollouts.members().contains(change.name())) {
+      return;
+    }
+    ClusterState state = moment.state();
+    boolean recorded =
+        rollouts.members().stream()
+            .map(name -> name.equals(change.name()) ? change.after() : state.nodes().get(name))
+            .anyMatch(object -> object instanceof Node node && records(state, node, of));
+    if (!recorded) {
+      rollouts.mayRestart(moment.at());
+    }
+  }
+
+  private static boolean records(ClusterState state, Node node, Installation of) {
+    NodeWrightView view = state.nodeWrights().get(of.nodeWright());
+    return view != null
+        && state.selects(view, node)
+        && state.entries(node, of.nodeWright()).keySet().stream()
+            .anyMatch(ref -> ref.name().equals(of.packageName()));
+  }
+}

@@ -1,0 +1,80 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.node.Host.Installation;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// The packages on hosts whose past the operator need not know, until it has installed them again.
+/// It may treat that installation as the first, and owes no uninstall before it. A reset alone is
+/// no such case. These are:
+///
+/// - the package is in no spec, and the Node has no record of it;
+/// - a user overwrote the Node's record with something unreadable;
+/// - the host rebooted under `REAPPLY_ON_REBOOT`, which assumes that it lost its changes.
+final class ForgottenPackages {
+
+  private record OnNode(String node, Installation installation) {}
+
+  private final Set<OnNode> known = new HashSet<>();
+  private final Set<OnNode> forgotten = new HashSet<>();
+  private final Set<OnNode> reinstalling = new HashSet<>();
+  private final Map<OnNode, Instant> reinstalled = new HashMap<>();
+
+  /// Since when the operator must know what happened to the package on that host: [Instant#MIN] if
+  /// always, and [Instant#MAX] while it is forgotten.
+  Instant knownSince(String node, Installation installation) {
+    OnNode key = new OnNode(node, installation);
+    return forgotten.contains(key) ? Instant.MAX : reinstalled.getOrDefault(key, Instant.MIN);
+  }
+
+  void ran(String node, Host.Moment what, Host.StageRun run) {
+    OnNode key = new OnNode(node, run.installation());
+    known.add(key);
+    if (run.stage() == Stage.APPLY && forgotten.contains(key)) {
+      reinstalling.add(key);
+    } else if (run.stage() == Stage.CONFIG
+        && what == Host.Moment.CHECKED
+        && reinstalling.remove(key)) {
+      forgotten.remove(key);
+      reinstalled.put(key, run.at());
+    }
+  }
+
+  void rebootedForReapply(String node) {
+    known.stream().filter(key -> key.node().equals(node)).forEach(this::forget);
+  }
+
+  /// Call this after each change of a spec or of a Node's annotations.
+  void review(ClusterState state) {
+    for (OnNode key : known) {
+      Node node = state.nodes().get(key.node());
+      if (node != null && untraceable(state, node, key.installation())) {
+        forget(key);
+      }
+    }
+  }
+
+  private static boolean untraceable(ClusterState state, Node node, Installation installation) {
+    NodeWrightView view = state.nodeWrights().get(installation.nodeWright());
+    String name = installation.packageName();
+    return switch (state.record(node, installation.nodeWright())) {
+      case NodeState.Unreadable _ -> true;
+      case NodeState.Known(var entries) ->
+          (view == null || !view.spec().packages().containsKey(name))
+              && entries.keySet().stream().noneMatch(ref -> ref.name().equals(name));
+    };
+  }
+
+  private void forget(OnNode key) {
+    forgotten.add(key);
+    reinstalling.remove(key);
+  }
+}

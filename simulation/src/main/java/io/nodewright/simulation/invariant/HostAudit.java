@@ -1,0 +1,205 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.node.Host.Installation;
+import io.nodewright.simulation.node.Host.Installed;
+import io.nodewright.simulation.server.Change;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/// Compares what is on a host, and in effect there, with a spec. Nothing that the operator recorded
+/// can make a host pass.
+final class HostAudit {
+
+  private final ClusterState state;
+  private final Function<String, Optional<Host>> hosts;
+  private final boolean reapplyOnReboot;
+  private final DeclaredInterrupts declared = new DeclaredInterrupts();
+  private final ForgottenPackages forgotten = new ForgottenPackages();
+
+  HostAudit(ClusterState state, Function<String, Optional<Host>> hosts, boolean reapplyOnReboot) {
+    this.state = state;
+    this.hosts = hosts;
+    this.reapplyOnReboot = reapplyOnReboot;
+  }
+
+  /// Call this once the change is part of the cluster state.
+  void applied(Change<?> change) {
+    if (change.object() instanceof NodeWright && !Moment.byOperator(change)) {
+      Optional.ofNullable(state.nodeWrights().get(change.name()))
+          .ifPresent(view -> declared.specStored(view, change.at()));
+    }
+    if (change.object() instanceof Node
+        && reapplyOnReboot
+        && !ClusterState.bootId(change.before()).equals(ClusterState.bootId(change.after()))) {
+      forgotten.rebootedForReapply(change.name());
+    }
+    if ((change.object() instanceof NodeWright || change.object() instanceof Node)
+        && (!Moment.byOperator(change) || change.after() == null)) {
+      forgotten.review(state);
+    }
+  }
+
+  void ran(String node, Host.Moment what, Host.StageRun run) {
+    forgotten.ran(node, what, run);
+  }
+
+  /// Every way in which the host differs from the NodeWright's spec.
+  List<String> differences(NodeWrightView view, Node node) {
+    List<String> found = new ArrayList<>();
+    for (OnHost each : packages(view, node)) {
+      if (each.toUninstall()) {
+        found.addAll(leftovers(each));
+      } else if (!view.deleting()) {
+        found.addAll(versionDifferences(each));
+        found.addAll(configDifferences(each));
+      }
+    }
+    return found;
+  }
+
+  /// The config edits that the host has not received, or has not put into effect.
+  List<String> pendingConfig(NodeWrightView view, Node node) {
+    return packages(view, node).stream()
+        .filter(each -> !each.toUninstall() && !view.deleting())
+        .flatMap(each -> configDifferences(each).stream())
+        .toList();
+  }
+
+  /// What each spec governs on each host. A key includes the spec, so that runs which end with
+  /// different specs have no key in common there.
+  SortedMap<String, String> governedState() {
+    SortedMap<String, String> facts = new TreeMap<>();
+    for (NodeWrightView view : state.nodeWrights().values()) {
+      for (Node node : state.selected(view)) {
+        for (OnHost each : packages(view, node)) {
+          if (!knownSince(each).equals(Instant.MAX) && !vouched(each)) {
+            facts.put(
+                "%s with %s%s"
+                    .formatted(
+                        each, each.spec().configMap(), each.toUninstall() ? ", uninstalled" : ""),
+                "%s, running %s"
+                    .formatted(
+                        each.files(), each.running().stream().map(Installed::version).toList()));
+          }
+        }
+      }
+    }
+    return facts;
+  }
+
+  private List<String> leftovers(OnHost of) {
+    if (knownSince(of).equals(Instant.MAX)) {
+      return List.of();
+    }
+    if (!of.files().equals(Installed.NOTHING)) {
+      return List.of("%s is to be uninstalled, but the host has %s".formatted(of, of.files()));
+    }
+    return of.running().stream()
+        .filter(running -> !running.version().isEmpty())
+        .map(running -> "%s is uninstalled, but %s still runs".formatted(of, running.version()))
+        .toList();
+  }
+
+  private static List<String> versionDifferences(OnHost of) {
+    String version = of.spec().ref().version();
+    if (!has(of.files(), version)) {
+      return List.of("%s: the host has %s".formatted(of, of.files()));
+    }
+    return of.running().stream()
+        .filter(running -> !has(running, version))
+        .map(running -> "%s had no interrupt, and the host runs %s".formatted(of, running))
+        .toList();
+  }
+
+  private static boolean has(Installed installed, String version) {
+    return installed.version().equals(version) && installed.configured().equals(version);
+  }
+
+  private List<String> configDifferences(OnHost of) {
+    SortedMap<String, String> wanted = of.spec().configMap();
+    if (!of.files().config().equals(wanted)) {
+      return vouched(of)
+          ? List.of()
+          : List.of("%s has config %s, not %s".formatted(of, of.files().config(), wanted));
+    }
+    List<String> found = new ArrayList<>();
+    declared
+        .of(of.installation())
+        .forEach(
+            (key, declaration) -> {
+              Instant changed = of.host().configChanged(of.installation(), key);
+              if (changed.isAfter(declaration.since()) && changed.isAfter(knownSince(of))) {
+                declaration.interrupts().forEach(each -> found.addAll(notInEffect(of, key, each)));
+              }
+            });
+    return found;
+  }
+
+  private static List<String> notInEffect(OnHost of, String key, Interrupt.Of interrupt) {
+    String wanted = of.spec().configMap().get(key);
+    return of.host().inEffect(of.installation(), interrupt).stream()
+        .filter(running -> !Objects.equals(running.config().get(key), wanted))
+        .map(
+            running ->
+                "%s had no %s after %s changed, and the host runs with %s"
+                    .formatted(of, interrupt.shown(), key, running.config()))
+        .toList();
+  }
+
+  private Instant knownSince(OnHost of) {
+    return forgotten.knownSince(of.node(), of.installation());
+  }
+
+  private boolean vouched(OnHost of) {
+    return state.vouched(of.view().name(), of.spec().ref(), of.node());
+  }
+
+  private List<OnHost> packages(NodeWrightView view, Node node) {
+    String name = node.getMetadata().getName();
+    return hosts.apply(name).stream()
+        .flatMap(
+            host ->
+                view.spec().packages().values().stream()
+                    .map(spec -> new OnHost(view, spec, name, host)))
+        .toList();
+  }
+
+  private record OnHost(NodeWrightView view, PackageSpec spec, String node, Host host) {
+
+    Installation installation() {
+      return new Installation(view.name(), spec.name());
+    }
+
+    boolean toUninstall() {
+      return ClusterState.uninstallRequested(view, spec);
+    }
+
+    Installed files() {
+      return host.installed(installation());
+    }
+
+    /// What the package's own interrupt last put into effect.
+    List<Installed> running() {
+      return spec.interrupt() instanceof Interrupt.Of own
+          ? host.inEffect(installation(), own)
+          : List.of();
+    }
+
+    @Override
+    public String toString() {
+      return "%s of %s on %s".formatted(spec.ref().key(), view.name(), node);
+    }
+  }
+}

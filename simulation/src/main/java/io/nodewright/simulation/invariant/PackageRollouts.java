@@ -1,0 +1,120 @@
+package io.nodewright.simulation.invariant;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Divides the Jobs of one package into rollouts, and remembers who had order 0 in the current one.
+///
+/// A rollout certainly begins when a node starts another version than the one last started, and
+/// after a reset. It may have begun when the spec's version changed or all records went, because
+/// Jobs do not show everything that the operator started. A second 0 is then a new rollout.
+final class PackageRollouts {
+
+  /// The creation of a Job.
+  ///
+  /// @param knew the operator had seen everything before this time when it decided
+  record Start(String node, String version, int order, Instant at, Instant knew) {}
+
+  /// The version of each node's last `apply` or `upgrade` Job.
+  private final Map<String, String> versionOn = new HashMap<>();
+
+  /// Versions that had a Job with 0 which belongs to no rollout for certain.
+  private final Set<String> unattributedZero = new HashSet<>();
+
+  private final Set<String> members = new HashSet<>();
+  private Instant reset = Instant.MIN;
+  private Instant restartPossible = Instant.MIN;
+  private @Nullable Start first;
+  private @Nullable String zero;
+  private boolean zeroExcused;
+
+  /// The nodes that have started in the current rollout.
+  Set<String> members() {
+    return members;
+  }
+
+  /// The rollout's first Job, as long as no node has had 0.
+  Optional<Start> waitingForZero() {
+    return zero == null && !zeroExcused ? Optional.ofNullable(first) : Optional.empty();
+  }
+
+  void excuseZero() {
+    zeroExcused = true;
+  }
+
+  void reset(Instant at) {
+    reset = at;
+    first = null;
+    members.clear();
+    versionOn.clear();
+    unattributedZero.clear();
+  }
+
+  void mayRestart(Instant at) {
+    restartPossible = at;
+  }
+
+  void uninstalling(String node, Instant at) {
+    versionOn.remove(node);
+    mayRestart(at);
+  }
+
+  /// An `apply` or `upgrade` Job of the spec's version. Returns the other node that had its 0.
+  Optional<String> installs(Start job) {
+    if (!reset.isBefore(job.knew())) {
+      return unattributed(job);
+    }
+    boolean retry = job.version().equals(versionOn.put(job.node(), job.version()));
+    if (retry) {
+      return continues(job);
+    }
+    if (first == null || !first.version().equals(job.version())) {
+      begin(job);
+    }
+    members.add(job.node());
+    return claim(job);
+  }
+
+  /// Any other Job. A node that started in an earlier rollout may still have its old number.
+  Optional<String> continues(Start job) {
+    boolean member =
+        first != null && first.version().equals(job.version()) && members.contains(job.node());
+    return member ? claim(job) : unattributed(job);
+  }
+
+  private Optional<String> unattributed(Start job) {
+    if (job.order() == 0) {
+      unattributedZero.add(job.version());
+      zeroExcused |= first != null && first.version().equals(job.version());
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> claim(Start job) {
+    if (job.order() != 0) {
+      return Optional.empty();
+    }
+    if (zero != null && !zero.equals(job.node())) {
+      if (first != null && restartPossible.isBefore(first.knew())) {
+        return Optional.of(zero);
+      }
+      begin(job);
+    }
+    zero = job.node();
+    return Optional.empty();
+  }
+
+  private void begin(Start job) {
+    first = job;
+    zero = null;
+    zeroExcused = unattributedZero.contains(job.version());
+    unattributedZero.clear();
+    members.clear();
+    members.add(job.node());
+  }
+}

@@ -1,0 +1,70 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// V-taint: a node on whose host an existing NodeWright has worked is never new again, whatever a
+/// reset removes from it. Only a reboot under `REAPPLY_ON_REBOOT` may bring its taint back.
+final class ServingNodesStay implements Invariant {
+
+  private final boolean reapplyOnReboot;
+
+  /// The UIDs of the NodeWrights that have worked on each node.
+  private final Map<String, Set<String>> workedOn = new HashMap<>();
+
+  private final Set<String> rebooted = new HashSet<>();
+
+  ServingNodesStay(boolean reapplyOnReboot) {
+    this.reapplyOnReboot = reapplyOnReboot;
+  }
+
+  @Override
+  public String id() {
+    return "V-taint";
+  }
+
+  @Override
+  public void ran(
+      Moment moment, String node, Host.Moment what, Host.StageRun run, Findings findings) {
+    // A Job that was created for an earlier Node of this name may run on a new machine.
+    Node stored = moment.state().nodes().get(node);
+    if (stored != null && !ClusterState.untouched(stored)) {
+      workedOn.computeIfAbsent(node, _ -> new HashSet<>()).add(run.nodeWrightUid());
+    }
+  }
+
+  @Override
+  public void changed(Moment moment, Change<?> change, Findings findings) {
+    if (change.kind() != Kind.NODE) {
+      return;
+    }
+    String name = change.name();
+    if (!(change.before() instanceof Node before) || !(change.after() instanceof Node after)) {
+      workedOn.remove(name);
+      rebooted.remove(name);
+    } else if (!ClusterState.bootId(before).equals(ClusterState.bootId(after))) {
+      rebooted.add(name);
+    } else if (Moment.byOperator(change)
+        && !GateKept.gated(before)
+        && GateKept.gated(after)
+        && !(reapplyOnReboot && rebooted.contains(name))) {
+      findings.checked(id());
+      moment.state().nodeWrights().values().stream()
+          .filter(each -> !each.deleting())
+          .filter(each -> workedOn.getOrDefault(name, Set.of()).contains(each.uid()))
+          .forEach(
+              each ->
+                  findings.violated(
+                      id(),
+                      moment.at(),
+                      "%s is tainted as a new node, though %s has worked on its host"
+                          .formatted(name, each.name())));
+    }
+  }
+}

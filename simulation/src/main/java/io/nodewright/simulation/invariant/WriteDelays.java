@@ -1,0 +1,47 @@
+package io.nodewright.simulation.invariant;
+
+import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.Fault;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.UserAction;
+import java.time.Duration;
+import java.time.Instant;
+
+/// When a scenario can separate a record on a Node from the creation of its Job. The operator
+/// starts work with the record; invariants that judge by Jobs must allow for the gap.
+record WriteDelays(Scenario scenario) {
+
+  /// The gap when nothing disturbs the operator: it may have to delete an old Job first.
+  static final Duration USUAL = Duration.ofSeconds(5);
+
+  /// Covers a restart, a name that is taken, and the back-off after a fault has ended.
+  private static final Duration RECOVERY = Duration.ofSeconds(90);
+
+  /// Whether the gap may be longer than [#USUAL] at some time in that period.
+  boolean possible(Instant from, Instant to) {
+    for (Disturbance each : scenario.disturbances()) {
+      Duration end = each instanceof Disturbance.FaultWindow window ? window.to() : each.from();
+      if (delays(each)
+          && !scenario.begin().plus(each.from()).isAfter(to)
+          && !scenario.begin().plus(end).plus(RECOVERY).isBefore(from)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean delays(Disturbance disturbance) {
+    return switch (disturbance) {
+      case Disturbance.FaultWindow window ->
+          !(window.fault() instanceof Fault.StepGoesWrong
+              || window.fault() instanceof Fault.NodesFail
+              || window.fault() instanceof Fault.SlowShutdown
+              || window.fault() instanceof Fault.SlowSteps);
+      case Disturbance.Act act ->
+          act.action() instanceof UserAction.KillOperator
+              || act.action() instanceof UserAction.TakeOver
+              || act.action() instanceof UserAction.BreakWatches
+              || act.action() instanceof UserAction.TakeJobName;
+    };
+  }
+}

@@ -1,0 +1,66 @@
+package io.nodewright.simulation.run;
+
+import io.nodewright.simulation.invariant.Findings;
+import io.nodewright.simulation.mutant.Safeguards;
+import io.nodewright.simulation.operator.WritePlan;
+import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.UserAction;
+import java.util.List;
+
+/// V-status: a run in which statuses are erased breaks no invariant that holds without that, and
+/// ends with the same hosts.
+///
+/// Erasing a status may cost time, so later user actions can meet another state: admission may
+/// refuse one, or a deselected node may keep an older version. Hosts are therefore compared where
+/// both runs end with the same spec for them.
+final class StatusComparison {
+
+  static final String ID = "V-status";
+
+  private StatusComparison() {}
+
+  /// Runs the scenario again without its wipes, if it has any.
+  static void compare(Run.Outcome wiped, Safeguards safeguards, Findings findings) {
+    Scenario scenario = wiped.scenario();
+    List<Disturbance> others =
+        scenario.disturbances().stream().filter(each -> !wipes(each)).toList();
+    if (others.size() == scenario.disturbances().size()) {
+      return;
+    }
+    Run.Outcome intact =
+        Run.of(scenario.with(others), safeguards, WritePlan.none(), new RunObserver());
+    if (!intact.right()) {
+      if (wiped.right()) {
+        Findings.Violation first = intact.findings().violations().getFirst();
+        findings.violated(first.id(), first.at(), "without the wipes: " + first.sentence());
+      }
+      return;
+    }
+    findings.checked(ID);
+    if (!wiped.right()) {
+      Findings.Violation first = wiped.findings().violations().getFirst();
+      findings.violated(
+          ID, first.at(), "only with the wipes: " + first.id() + " " + first.sentence());
+      return;
+    }
+    wiped
+        .hosts()
+        .forEach(
+            (what, state) -> {
+              String expected = intact.hosts().getOrDefault(what, state);
+              if (!expected.equals(state)) {
+                findings.violated(
+                    ID,
+                    scenario.begin(),
+                    "%s ends as %s, but without the wipes as %s".formatted(what, state, expected));
+              }
+            });
+  }
+
+  private static boolean wipes(Disturbance disturbance) {
+    return disturbance instanceof Disturbance.Act act
+        && (act.action() instanceof UserAction.WipeStatus
+            || act.action() instanceof UserAction.WipePolicyStatus);
+  }
+}

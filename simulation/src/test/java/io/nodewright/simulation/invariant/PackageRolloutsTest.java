@@ -1,0 +1,69 @@
+package io.nodewright.simulation.invariant;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Which Jobs belong to one rollout. In each test, `n0` has started 1.0.0 with order 0.
+class PackageRolloutsTest {
+
+  private final PackageRollouts rollouts = new PackageRollouts();
+  private Instant now = Instant.EPOCH;
+
+  @BeforeEach
+  void started() {
+    assertEquals(Optional.empty(), rollouts.installs(job("n0", "1.0.0", 0)));
+  }
+
+  @Test
+  void aSecondNodeWithZeroIsReported() {
+    assertEquals(Optional.of("n0"), rollouts.installs(job("n1", "1.0.0", 0)));
+  }
+
+  @Test
+  void soIsOneThatGetsZeroInALaterStage() {
+    rollouts.installs(job("n1", "1.0.0", 1));
+
+    assertEquals(Optional.of("n0"), rollouts.continues(job("n1", "1.0.0", 0)));
+  }
+
+  @Test
+  void theFirstNodeKeepsZeroInARerun() {
+    assertEquals(Optional.empty(), rollouts.installs(job("n0", "1.0.0", 0)));
+  }
+
+  @Test
+  void anotherVersionNeedsItsOwnZero() {
+    rollouts.installs(job("n1", "2.0.0", 1));
+    assertTrue(rollouts.waitingForZero().isPresent());
+
+    assertEquals(Optional.empty(), rollouts.installs(job("n0", "2.0.0", 0)));
+    assertTrue(rollouts.waitingForZero().isEmpty());
+  }
+
+  @Test
+  void soDoesTheSameVersionAfterAReset() {
+    rollouts.reset(now);
+
+    rollouts.installs(job("n0", "1.0.0", 3));
+
+    assertTrue(rollouts.waitingForZero().isPresent());
+  }
+
+  @Test
+  void aPossibleRestartAllowsOneMoreZero() {
+    rollouts.mayRestart(now);
+
+    assertEquals(Optional.empty(), rollouts.installs(job("n1", "1.0.0", 0)));
+    assertEquals(Optional.of("n1"), rollouts.installs(job("n2", "1.0.0", 0)));
+  }
+
+  private PackageRollouts.Start job(String node, String version, int order) {
+    now = now.plusSeconds(10);
+    return new PackageRollouts.Start(node, version, order, now, now.minusSeconds(1));
+  }
+}

@@ -1,0 +1,168 @@
+package io.nodewright.simulation.run;
+
+import static io.nodewright.simulation.run.ScenarioBuilder.nodes;
+
+import io.nodewright.simulation.scenario.Fault;
+import io.nodewright.simulation.scenario.Maintenance;
+import io.nodewright.simulation.scenario.UserAction;
+
+/// The [NamedScenario]s in which a second change meets what the first one left.
+final class ChangeScenarios {
+
+  private static final UserAction CLOSE = new UserAction.CloseWindows(true);
+  private static final UserAction OPEN = new UserAction.CloseWindows(false);
+  private static final UserAction EDIT =
+      new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second");
+  private static final UserAction UNINSTALL = new UserAction.AskUninstall("alpha", "aide", true);
+  private static final UserAction CANCEL = new UserAction.AskUninstall("alpha", "aide", false);
+  private static final Fault SLOW_DRAINS = new Fault.SlowShutdown("web");
+
+  private ChangeScenarios() {}
+
+  /// The edit arrives before the first reboot, so both reboots belong to one generation.
+  static ScenarioBuilder heldEditRequiresAReboot() {
+    return nodes(1)
+        .aide(draft -> draft.interrupt("reboot").configInterrupt("a.conf", "reboot"))
+        .at(2, EDIT);
+  }
+
+  /// Admission requires the uninstall before the lower version.
+  static ScenarioBuilder rollbackAfterAFailedUpgrade() {
+    return nodes(1)
+        .from(0, fails("upgrade", Fault.Wrong.CHECK_FAILS))
+        .at(20, version("2.0.0"))
+        .at(60, UNINSTALL)
+        .at(100, version("1.0.0"))
+        .at(100, CANCEL);
+  }
+
+  static ScenarioBuilder rollbackAfterAnUpgrade() {
+    return nodes(1)
+        .aide(draft -> draft.uninstall(false, false))
+        .at(30, version("2.0.0"))
+        .at(60, version("1.0.0"));
+  }
+
+  static ScenarioBuilder uninstallCancelled() {
+    return nodes(1)
+        .from(0, fails("uninstall", Fault.Wrong.CHECK_FAILS))
+        .at(30, UNINSTALL)
+        .at(70, CANCEL);
+  }
+
+  static ScenarioBuilder uninstallDuringAPendingUpgrade() {
+    return pendingUpgrade().at(80, UNINSTALL).at(90, OPEN);
+  }
+
+  static ScenarioBuilder deletionDuringAPendingUpgrade() {
+    return pendingUpgrade().at(80, new UserAction.DeleteNodeWright("alpha")).at(90, OPEN);
+  }
+
+  private static ScenarioBuilder pendingUpgrade() {
+    return nodes(1)
+        .aide(draft -> draft.interrupt("noop"))
+        .policy(0)
+        .at(65, CLOSE)
+        .at(70, version("1.1.0"));
+  }
+
+  static ScenarioBuilder statusLostWhileARebootIsOwed() {
+    return editOutsideTheWindow().at(50, new UserAction.WipeStatus("alpha"));
+  }
+
+  static ScenarioBuilder editRevertedBeforeItBegan() {
+    return editOutsideTheWindow().at(50, new UserAction.RevertConfig("alpha", "aide")).at(70, OPEN);
+  }
+
+  private static ScenarioBuilder editOutsideTheWindow() {
+    return nodes(1)
+        .aide(draft -> draft.configInterrupt("a.conf", "reboot"))
+        .policy(0)
+        .at(25, CLOSE)
+        .at(30, EDIT);
+  }
+
+  /// The first node has finished, and the second cannot start yet.
+  static ScenarioBuilder statusLostDuringARollout() {
+    return nodes(2)
+        .budget(1)
+        .at(1, new UserAction.Taint("n1", true))
+        .at(40, new UserAction.WipeStatus("alpha"))
+        .at(50, new UserAction.Taint("n1", false));
+  }
+
+  /// `n0` is admitted while the window is closed, and is no longer eligible when it opens.
+  static ScenarioBuilder firstNodeIsHeldByAPolicy() {
+    return nodes(2)
+        .interrupt("reboot")
+        .canaryPolicy()
+        .policy(0)
+        .at(0, CLOSE)
+        .at(10, new UserAction.Ignore("n0", true))
+        .at(20, OPEN);
+  }
+
+  /// The nodes register with the taint, so they have no annotation that a reset leaves.
+  static ScenarioBuilder resetOfServingNodes() {
+    return nodes(0)
+        .interrupt("reboot")
+        .runtimeRequired()
+        .policy(0)
+        .at(0, new UserAction.AddGatedNode("n0", "east", false))
+        .at(0, new UserAction.AddGatedNode("n1", "east", false))
+        .at(80, CLOSE)
+        .at(90, new UserAction.Reset("alpha", ""));
+  }
+
+  /// The upgrade to 1.2.0 is only draining when the window closes.
+  static ScenarioBuilder windowClosesAfterARollback() {
+    return nodes(1)
+        .calmAt(360)
+        .interrupt("service")
+        .aide(draft -> draft.uninstall(false, false))
+        .policy(0)
+        // Pods that are bound just before the first cordon would look as if they were re-created.
+        .at(0, new UserAction.Pause("alpha", true))
+        .at(5, new UserAction.Pause("alpha", false))
+        .from(0, new Fault.NodesFail("alpha", "1.1.0", 1))
+        .at(60, version("1.1.0"))
+        .at(140, version("1.0.0"))
+        .from(240, SLOW_DRAINS)
+        .at(250, version("1.2.0"))
+        .at(260, CLOSE);
+  }
+
+  /// The conflicts widen the moment in which only the spec shows the edit.
+  static ScenarioBuilder barrierAndSuccessorEditedTogether() {
+    return nodes(2)
+        .thenBeta("all")
+        .from(59, new Fault.Conflicts("ConfigMap", "alpha-aide-1.0.0", 1))
+        .at(60, EDIT)
+        .at(60, new UserAction.ChangeVersion("beta", "aide", "2.0.0"));
+  }
+
+  /// `n0` finishes the first config while the edit waits for `n1`.
+  static ScenarioBuilder newNodeFinishesDuringAHeldEdit() {
+    return nodes(2).budget(1).runtimeRequired().at(3, EDIT);
+  }
+
+  static ScenarioBuilder policyStatusLostDuringASoak() {
+    return nodes(2).interrupt("service").policy(60).at(50, new UserAction.WipePolicyStatus("all"));
+  }
+
+  static ScenarioBuilder policyStatusLostWithAnUnhealthyNode() {
+    return nodes(2)
+        .interrupt("service")
+        .policy(new Maintenance.Limit("all", "", 1, 1, 0, true))
+        .at(5, new UserAction.FailHealthCheck("n0", true))
+        .at(50, new UserAction.WipePolicyStatus("all"));
+  }
+
+  private static UserAction version(String version) {
+    return new UserAction.ChangeVersion("alpha", "aide", version);
+  }
+
+  private static Fault fails(String stage, Fault.Wrong how) {
+    return new Fault.StepGoesWrong("alpha", "aide", stage, "", 1_000, how);
+  }
+}
