@@ -1,11 +1,11 @@
 package io.nodewright.simulation.invariant;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.nodewright.engine.snapshot.RolloutRecord;
+import io.nodewright.api.node.RolloutRecords;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
-import io.nodewright.api.Names;
 import io.nodewright.api.node.NodeStates;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.Absent;
@@ -24,18 +24,15 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.StoredViews;
 import io.nodewright.simulation.user.Gates;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +40,12 @@ import org.jspecify.annotations.Nullable;
 /// The stored objects, decoded, with the time of each change.
 public final class ClusterState {
 
-  /// How late watches ever are, and a little.
-  private static final Duration LATEST = Duration.ofSeconds(40);
+  
 
   private final ApiServer server;
   private final Map<Fact, Instant> since = new HashMap<>();
   private final Map<Fact, Instant> ceased = new HashMap<>();
-  private final Map<Adopted, PackageRecord> adopted = new HashMap<>();
-  private final Set<Adopted> vouched = new HashSet<>();
+  private final Map<Vouched, PackageRecord> vouched = new HashMap<>();
   private final Map<String, Instant> touched = new HashMap<>();
   private final SortedMap<String, Node> nodes = new TreeMap<>();
   private final SortedMap<String, NodeWrightView> nodeWrights = new TreeMap<>();
@@ -80,10 +75,7 @@ public final class ClusterState {
     } else if (change.kind() == Kind.NODEWRIGHT) {
       nodeWright(change);
     } else if (change.kind() == Kind.JOB) {
-      job(change);
-    } else if (change.kind() == Kind.CONFIG_MAP) {
-      configMap(change);
-    }
+      job(change); }
   }
 
   /// Since when a fact is true; empty when it is not.
@@ -101,17 +93,11 @@ public final class ClusterState {
     return nodeWrightWent;
   }
 
-  /// Whether a node's record of a package is older than the package's ConfigMap, or than the change
-  /// of its data that passed the node by, for it was not selected: it ran with config that nothing
-  /// tells of any more.
-  boolean adopted(String nodeWright, PackageRef ref, String node) {
-    return adopted.containsKey(new Adopted(nodeWright, ref, node));
-  }
 
-  /// Whether it is so because people wrote the record, in place of one that could not be read: with
-  /// which config that ran is their word alone.
+
+  /// Whether a person wrote the record in place of an unreadable one, so that its config is unknown.
   boolean vouched(String nodeWright, PackageRef ref, String node) {
-    return vouched.contains(new Adopted(nodeWright, ref, node));
+    return vouched.containsKey(new Vouched(nodeWright, ref, node));
   }
 
   /// When somebody who is no operator changed that object last.
@@ -229,36 +215,39 @@ public final class ClusterState {
                         .entrySet()));
   }
 
-  /// Whether a package is complete on a node and owes no interrupt.
-  static boolean done(
-      NodeWrightView nodeWright, PackageSpec spec, SortedMap<PackageRef, PackageRecord> entries) {
+static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entries) {
     PackageRecord entry = entries.get(spec.ref());
     return entry != null
+        && entries.values().stream().noneMatch(other -> sameName(other, spec) && other.sequence() > entry.sequence())
         && entry.state() == StageState.COMPLETE
         && (entry.stage() == Stage.POST_INTERRUPT
             || (entry.stage() == Stage.CONFIG
                 && !(spec.interrupt() instanceof Interrupt.Of && entry.interruptPending())
-                && !owesConfigInterrupt(nodeWright, spec)));
+                && spec.interrupting(entry.pending().changedKeys()).isEmpty()));
   }
 
-  private static boolean owesConfigInterrupt(NodeWrightView nodeWright, PackageSpec spec) {
-    var changed = nodeWright.status().configUpdates().get(spec.name());
-    return changed != null
-        && changed.stream().anyMatch(key -> !DeclaredInterrupts.matching(spec, key).isEmpty());
+  /// Whether any version of the package has a record.
+  static boolean recorded(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entries) {
+    return entries.values().stream().anyMatch(entry -> sameName(entry, spec));
   }
+
+  private static boolean sameName(PackageRecord entry, PackageSpec spec) {
+    return entry.ref().name().equals(spec.name());
+  }
+
+
 
   static boolean uninstallRequested(NodeWrightView nodeWright, PackageSpec spec) {
     return spec.uninstallEnabled() && (spec.uninstallApply() || nodeWright.deleting());
   }
 
-  /// A package that still has to be uninstalled counts as not done.
+  /// Whether no stage or uninstall is left. A config edit that has not begun there is not counted.
   boolean complete(NodeWrightView nodeWright, Node node) {
     if (!(record(node, nodeWright.name()) instanceof NodeState.Known(var entries))) {
       return false;
     }
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
-      boolean recorded = entries.containsKey(spec.ref());
-      if (uninstallRequested(nodeWright, spec) ? recorded : !done(nodeWright, spec, entries)) {
+      if (uninstallRequested(nodeWright, spec) ? recorded(spec, entries) : !done(spec, entries)) {
         return false;
       }
     }
@@ -269,17 +258,21 @@ public final class ClusterState {
   /// nodes where it has something to uninstall, or may have.
   private boolean holdsBack(NodeWrightView nodeWright, Node node) {
     if (!nodeWright.deleting()) {
-      return !complete(nodeWright, node);
-    }
-    NodeState record = record(node, nodeWright.name());
+      return !complete(nodeWright, node) || awaitsConfig(nodeWright, node); } NodeState record = record(node, nodeWright.name());
     return nodeWright.spec().packages().values().stream()
         .filter(PackageSpec::uninstallEnabled)
         .anyMatch(
             spec ->
                 switch (record) {
-                  case NodeState.Known(var entries) -> entries.containsKey(spec.ref());
+                  case NodeState.Known(var entries) -> recorded(spec, entries);
                   case NodeState.Unreadable _ -> true;
                 });
+  }
+
+  private boolean awaitsConfig(NodeWrightView nodeWright, Node node) {
+    SortedMap<PackageRef, PackageRecord> entries = entries(node, nodeWright.name());
+    return nodeWright.spec().packages().values().stream()
+        .anyMatch(spec -> entries.containsKey(spec.ref()) && entries.get(spec.ref()).configOutdated(spec));
   }
 
   private void node(Change<?> change) {
@@ -290,8 +283,7 @@ public final class ClusterState {
             || !change.before().getMetadata().getUid().equals(after.getMetadata().getUid());
     if (another) {
       since.keySet().removeIf(fact -> fact.node().equals(change.name()));
-      adopted.keySet().removeIf(each -> each.node.equals(change.name()));
-      vouched.removeIf(each -> each.node.equals(change.name()));
+      vouched.keySet().removeIf(each -> each.node.equals(change.name()));
     }
     if (after == null) {
       nodes.remove(change.name());
@@ -315,8 +307,7 @@ public final class ClusterState {
         change.at());
     set(Fact.heldOut(name), heldOut(after), change.at());
     nodeWrights.values().forEach(each -> onNode(each, after, change.at()));
-    adopted.entrySet().removeIf(each -> each.getKey().node.equals(name) && moved(each, after));
-    vouched.retainAll(adopted.keySet());
+    vouched.entrySet().removeIf(each -> each.getKey().node.equals(name) && moved(each, after));
     if (!Writer.isOperator(change.who()) && change.before() instanceof Node before) {
       repaired(before, after);
     }
@@ -331,9 +322,7 @@ public final class ClusterState {
           .forEach(
               (ref, entry) -> {
                 if (!entry.stage().before(Stage.CONFIG)) {
-                  Adopted by = new Adopted(nodeWright, ref, after.getMetadata().getName());
-                  adopted.put(by, entry);
-                  vouched.add(by);
+                  vouched.put(new Vouched(nodeWright, ref, after.getMetadata().getName()), entry);
                 }
               });
     }
@@ -344,11 +333,7 @@ public final class ClusterState {
         .anyMatch(taint -> taint.getKey().startsWith(prefix));
   }
 
-  /// Whether it is not selected, or watches may not have shown yet that it is.
-  private boolean maySeemOutside(NodeWrightView nodeWright, Node node, Instant now) {
-    return !selects(nodeWright, node)
-        || lastTouched("Node", node.getMetadata().getName()).plus(LATEST).isAfter(now);
-  }
+
 
   private void nodeWright(Change<?> change) {
     String name = change.name();
@@ -406,7 +391,7 @@ public final class ClusterState {
     set(Fact.holdsBack(name, nodeName), inScope && holdsBack(nodeWright, node), at);
     SortedMap<PackageRef, PackageRecord> entries = entries(node, name);
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
-      set(Fact.notDone(name, spec.name(), nodeName), !done(nodeWright, spec, entries), at);
+      set(Fact.notDone(name, spec.name(), nodeName), !done(spec, entries), at);
     }
   }
 
@@ -418,44 +403,20 @@ public final class ClusterState {
     }
   }
 
-  private void configMap(Change<?> change) {
-    boolean appears = change.before() == null;
-    if (!appears
-        && (!(change.before() instanceof ConfigMap before)
-            || !(change.after() instanceof ConfigMap after)
-            || Objects.equals(before.getData(), after.getData()))) {
-      return;
-    }
-    for (NodeWrightView nodeWright : nodeWrights.values()) {
-      for (PackageSpec spec : nodeWright.spec().packages().values()) {
-        if (!Names.packageConfigMap(nodeWright.name(), spec.ref()).equals(change.name())) {
-          continue;
-        }
-        nodes.forEach(
-            (name, node) -> {
-              PackageRecord entry = entries(node, nodeWright.name()).get(spec.ref());
-              boolean configured = entry != null && !entry.stage().before(Stage.CONFIG);
-              if (configured && (appears || maySeemOutside(nodeWright, node, change.at()))) {
-                adopted.put(new Adopted(nodeWright.name(), spec.ref(), name), entry);
-              }
-            });
-      }
-    }
-  }
+
 
   /// Whether the record says something else now, other than that it goes on with the config that it
   /// has; one that cannot be read may come back as it was.
-  private boolean moved(Map.Entry<Adopted, PackageRecord> each, Node after) {
+  private boolean moved(Map.Entry<Vouched, PackageRecord> each, Node after) {
     return record(after, each.getKey().nodeWright)
             instanceof NodeState.Known(SortedMap<PackageRef, PackageRecord> entries)
-        && !each.getValue().equals(entries.get(each.getKey().ref))
         && !goesOn(each.getValue(), entries.get(each.getKey().ref));
   }
 
-  /// From `config` to its end, and to the stages that follow it.
+  /// Unchanged, from `config` to its end, or to the stages that follow it.
   private static boolean goesOn(PackageRecord before, @Nullable PackageRecord after) {
     return after != null
-        && (after.stage().after(Stage.CONFIG)
+        && (after.at(before.stage(), before.state()) || after.stage().after(Stage.CONFIG)
             || (before.openAt(Stage.CONFIG)
                 && after.stage() == Stage.CONFIG
                 && after.state() == StageState.COMPLETE));
@@ -463,7 +424,7 @@ public final class ClusterState {
 
   private record JobPlace(String nodeWright, String node) {}
 
-  private record Adopted(String nodeWright, PackageRef ref, String node) {}
+  private record Vouched(String nodeWright, PackageRef ref, String node) {}
 
   private static boolean sameForUs(@Nullable Node before, @Nullable Node after) {
     return before != null
@@ -473,6 +434,18 @@ public final class ClusterState {
         && Objects.equals(
             before.getMetadata().getAnnotations(), after.getMetadata().getAnnotations())
         && Objects.equals(before.getSpec(), after.getSpec());
+  }
+
+  /// The last boot that the NodeWright has handled; empty if it knows of none.
+  static String handledBootId(NodeWrightView nodeWright, Node node) {
+    String recorded = rollout(node, nodeWright.name()).bootId();
+    return recorded.isEmpty()
+        ? nodeWright.status().nodeBootIds().getOrDefault(node.getMetadata().getName(), "")
+        : recorded;
+  }
+
+  static RolloutRecord rollout(Node node, String nodeWright) {
+    return RolloutRecords.read(Absent.map(node.getMetadata().getAnnotations()).getOrDefault(Keys.rollout(nodeWright), "{}"));
   }
 
   /// The boot ID of a node; empty when it is none or tells none.

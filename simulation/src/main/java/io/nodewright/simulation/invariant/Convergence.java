@@ -11,14 +11,12 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Status;
 import io.nodewright.simulation.node.Host;
-import io.nodewright.simulation.server.EventLog;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.user.Gates;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// V-live's end: everything that is asked for is so, on the nodes, in the status and on the hosts,
 /// and nothing is left over.
@@ -144,20 +142,9 @@ public final class Convergence {
     return Optional.empty();
   }
 
-  /// Whether the record is one of an earlier life of the package, or of a node that a change passed
-  /// by, so that nothing remembers with which config it ran; and people were told so.
-  private boolean told(NodeWrightView nodeWright, PackageSpec spec, String node) {
-    if (state.vouched(nodeWright.name(), spec.ref(), node)) {
-      return true;
-    }
-    return state.adopted(nodeWright.name(), spec.ref(), node)
-        && Stream.of("ConfigNotKnown", "ConfigMissed")
-            .map(reason -> new EventLog.Entry("NodeWright", nodeWright.name(), "Config", reason))
-            .anyMatch(state.server().events().counts()::containsKey);
-  }
 
-  /// What the record says is done must be on the disk: that version, with that config; or people
-  /// know that nobody can say with which.
+
+  /// What the record says is done must be on the disk: that version, with that config.
   private Optional<String> missingOnHost(NodeWrightView nodeWright, Node node) {
     String nodeName = node.getMetadata().getName();
     Optional<Host> host = hosts.apply(nodeName);
@@ -166,7 +153,7 @@ public final class Convergence {
     }
     SortedMap<Host.Installation, Host.Installed> installed = host.get().installed();
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
-      if (!ClusterState.done(nodeWright, spec, state.entries(node, nodeWright.name()))) {
+      if (!ClusterState.done(spec, state.entries(node, nodeWright.name()))) {
         continue;
       }
       Host.Installed found = installed.get(new Host.Installation(nodeWright.name(), spec.name()));
@@ -175,8 +162,7 @@ public final class Convergence {
               && found.version().equals(spec.ref().version())
               && found.configured().equals(spec.ref().version())
               && (found.config().equals(spec.configMap())
-                  || (ReadyMeansDone.configUnknown(state, nodeWright, spec, node)
-                      && told(nodeWright, spec, nodeName)));
+                  || ReadyMeansDone.configUnknown(state, nodeWright, spec, node));
       if (!right) {
         return Optional.of(
             "%s of %s is recorded as done on %s, where the host has %s and the spec %s"

@@ -57,7 +57,7 @@ final class DeletionEnds implements Invariant {
     var entries = moment.state().entries(node, name);
     if (moment.state().selects(nodeWright, node)) {
       for (PackageSpec spec : nodeWright.spec().packages().values()) {
-        if (spec.uninstallEnabled() && entries.containsKey(spec.ref())) {
+        if (spec.uninstallEnabled() && ClusterState.recorded(spec, entries)) {
           findings.violated(
               "LX15",
               moment.at(),

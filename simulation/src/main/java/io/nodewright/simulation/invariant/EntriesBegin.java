@@ -1,12 +1,17 @@
 package io.nodewright.simulation.invariant;
 
+import io.nodewright.api.value.Absent;
+import io.nodewright.api.Keys;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.api.node.NodeStates;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.server.Change;
 
 /// LX1: no entry is created from the evidence of a Job or Pod. An entry that was absent appears
-/// only as a beginning: `apply` or `upgrade`, in progress, without restarts.
+/// only as a beginning: `apply` or `upgrade`, or the `uninstall` of a version that is still on the
+/// host, in progress and without restarts.
 final class EntriesBegin implements Invariant {
 
   @Override
@@ -23,12 +28,21 @@ final class EntriesBegin implements Invariant {
       findings.checked(id());
       PackageRecord after = entry.after().getFirst();
       boolean begins =
-          (after.stage() == Stage.APPLY || after.stage() == Stage.UPGRADE)
+          (after.installing() || (after.stage() == Stage.UNINSTALL && remembered(moment, entry)))
               && after.state() == StageState.IN_PROGRESS
               && after.restarts() == 0;
       if (!begins) {
         findings.violated(id(), moment.at(), entry + ": that is no beginning");
       }
     }
+  }
+
+/// The node was reset, or the version was being replaced by one that is now uninstalled.
+  private static boolean remembered(Moment moment, EntryChange entry) {
+    String managed = Absent.map(entry.node().getMetadata().getAnnotations()).getOrDefault(Keys.managed(entry.nodeWright()), "{}");
+    return NodeState.entriesOf(NodeStates.read(managed)).containsKey(entry.ref())
+        || moment.state().entries(entry.node(), entry.nodeWright()).values().stream()
+            .filter(other -> other.ref().name().equals(entry.ref().name()))
+            .anyMatch(other -> other.pending().replaces().version().equals(entry.ref().version()));
   }
 }

@@ -140,7 +140,7 @@ final class FirstNode implements Invariant {
                         key.node(), key.stage().word(), key.ref().key(), key.nodeWright(), other)));
   }
 
-  private static int order(Job job) {
+  static int order(Job job) {
     return job.getSpec().getTemplate().getSpec().getInitContainers().stream()
         .flatMap(container -> Absent.list(container.getEnv()).stream())
         .filter(variable -> variable.getName().equals("SKYHOOK_NODE_ORDER"))

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// V-taint: the runtime-required taint goes only when every NodeWright with `runtimeRequired` that
 /// selects the node, disabled ones aside, is complete there, and is neither paused nor being
@@ -150,8 +149,7 @@ final class GateKept implements Invariant {
 
   /// Whether the node has another boot than the one that the NodeWright handled last.
   private boolean rebootOpen(Moment moment, NodeWrightView by, Node node) {
-    @Nullable String handled = by.status().nodeBootIds().get(node.getMetadata().getName());
-    return reapplyOnReboot && handled != null && !handled.equals(ClusterState.bootId(node));
+    String handled = ClusterState.handledBootId(by, node); return reapplyOnReboot && !handled.isEmpty() && !handled.equals(ClusterState.bootId(node));
   }
 
   private boolean mayBeUnseen(Moment moment, String node) {

@@ -1,15 +1,15 @@
 package io.nodewright.simulation.invariant;
 
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
-import java.util.List;
 
-/// LX10: an entry of a package or version that is not in the spec is changed or removed by nothing
-/// but the completion of an upgrade or of that version's uninstall. Recording what a Job of that
-/// version came to is no change of ours.
+/// LX10: the record of a package or version that is not in the spec stays until another version
+/// supersedes it or it is uninstalled. Recording the result of its last Job is no change.
 final class LeftoversStay implements Invariant {
 
   private final boolean reapplyOnReboot;
@@ -25,8 +25,7 @@ final class LeftoversStay implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
-    List<EntryChange> all = EntryChange.of(moment.state(), change);
-    for (EntryChange entry : all) {
+    for (EntryChange entry : EntryChange.of(moment.state(), change)) {
       NodeWrightView nodeWright = moment.state().nodeWrights().get(entry.nodeWright());
       if (nodeWright == null
           || entry.created()
@@ -34,10 +33,7 @@ final class LeftoversStay implements Invariant {
           || !moment.knewLatest("NodeWright", entry.nodeWright())) {
         continue;
       }
-      findings.checked(id());
-      if (!removedByUpgrade(entry, all)
-          && !removedByUninstall(moment.state(), entry)
-          && !recordsItsJob(entry)
+      findings.checked(id()); if (!removedByUninstall(moment.state(), entry) && !superseded(moment.state(), change, entry) && !recordsItsJob(entry)
           && !(reapplyOnReboot && removedByReboot(nodeWright, entry))) {
         findings.violated(id(), moment.at(), entry + ": it is a leftover");
       }
@@ -46,23 +42,25 @@ final class LeftoversStay implements Invariant {
 
   /// A reboot takes the whole record away, leftovers included.
   private static boolean removedByReboot(NodeWrightView nodeWright, EntryChange entry) {
-    String handled = nodeWright.status().nodeBootIds().getOrDefault(entry.nodeName(), "");
+    String handled = ClusterState.handledBootId(nodeWright, entry.node());
     return entry.removed() && !handled.equals(ClusterState.bootId(entry.node()));
   }
 
-  private static boolean leftover(NodeWrightView nodeWright, EntryChange entry) {
+private static boolean leftover(NodeWrightView nodeWright, EntryChange entry) {
     var spec = nodeWright.spec().packages().get(entry.ref().name());
-    return spec == null || !spec.ref().equals(entry.ref());
+    return spec == null || !(spec.ref().equals(entry.ref()) || uninstalls(nodeWright, spec, entry));
   }
 
-  private static boolean removedByUpgrade(EntryChange entry, List<EntryChange> all) {
+  /// An uninstall removes whichever version is installed.
+  private static boolean uninstalls(NodeWrightView nodeWright, PackageSpec spec, EntryChange entry) {
+    return ClusterState.uninstallRequested(nodeWright, spec) || entry.before().getFirst().inUninstallCycle();
+  }
+
+private static boolean superseded(ClusterState state, Change<?> change, EntryChange entry) {
     return entry.removed()
-        && all.stream()
-            .anyMatch(
-                other ->
-                    other.ref().name().equals(entry.ref().name())
-                        && !other.removed()
-                        && other.after().getFirst().at(Stage.UPGRADE, StageState.COMPLETE));
+        && change.after() instanceof Node after
+        && state.entries(after, entry.nodeWright()).values().stream()
+            .anyMatch(other -> other.ref().name().equals(entry.ref().name()) && other.sequence() > entry.before().getFirst().sequence());
   }
 
   private static boolean removedByUninstall(ClusterState state, EntryChange entry) {

@@ -49,10 +49,10 @@ final class ReadyMeansDone implements Invariant {
     findings.checked(id());
     for (PackageSpec spec : view.spec().packages().values()) {
       Host.Installed found = host.installed().get(new Host.Installation(view.name(), spec.name()));
-      // A reset forgets a package without removing it, so an uninstall is checked by the record.
+      // V-running checks uninstalled packages on the host.
       boolean done =
           ClusterState.uninstallRequested(view, spec)
-              ? !moment.state().entries(node, view.name()).containsKey(spec.ref())
+              ? !ClusterState.recorded(spec, moment.state().entries(node, view.name()))
               : found != null
                   && found.version().equals(spec.ref().version())
                   && found.configured().equals(spec.ref().version())

@@ -1,5 +1,12 @@
 package io.nodewright.simulation.user;
 
+import io.nodewright.engine.lifecycle.CurrentRecords;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.snapshot.RolloutRecord;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.api.node.RolloutRecords;
+import java.util.function.UnaryOperator;
+import java.util.function.Predicate;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
@@ -32,6 +39,8 @@ import java.util.function.BiConsumer;
 /// which no invariant could judge the host. Each method returns false if the plugin would refuse.
 final class RecordCommands {
 
+  private static final UnaryOperator<RolloutRecord> KEEP_ORDER = rollout -> rollout.withOrderKept(true);
+
   private final ApiClient client;
 
   RecordCommands(ApiClient client) {
@@ -48,45 +57,41 @@ final class RecordCommands {
       return false;
     }
     if (rerun.stage().isEmpty()) {
-      return removeEntries(node.get(), rerun.nodeWright(), rerun.name());
+      return removeEntries(node.get(), rerun.nodeWright(), rerun.name(), KEEP_ORDER);
     }
     PackageSpec spec = view.get().spec().packages().get(rerun.name());
     SortedMap<PackageRef, PackageRecord> entries =
         new TreeMap<>(entries(node.get(), rerun.nodeWright()));
     PackageRecord entry = spec == null ? null : entries.get(spec.ref());
     Stage stage = Stage.of(rerun.stage()).orElseThrow();
-    if (spec == null || entry == null || skips(entries, entry, stage)) {
+    if (spec == null || entry == null || skips(entries, entry, spec, stage)) {
       return false;
     }
     entries.put(spec.ref(), again(entry, spec, stage));
-    store(node.get(), rerun.nodeWright(), entries);
+    store(node.get(), rerun.nodeWright(), entries, UnaryOperator.identity());
     return true;
   }
 
-  /// The plugin would allow it, but starting after an installation that has not finished is an
-  /// override too.
-  private static boolean skips(
-      SortedMap<PackageRef, PackageRecord> entries, PackageRecord entry, Stage stage) {
-    boolean superseded =
-        entries.values().stream()
-            .filter(other -> other.ref().name().equals(entry.ref().name()))
-            .anyMatch(other -> other.sequence() > entry.sequence());
-    return (entry.stage().before(stage) && entry.state() != StageState.COMPLETE)
-        || (superseded && stage != Stage.APPLY);
+private static boolean skips(
+      SortedMap<PackageRef, PackageRecord> entries, PackageRecord entry, PackageSpec spec, Stage stage) {
+    return !CurrentRecords.of(entries, Map.of(spec.name(), spec)).containsKey(spec.ref())
+        || stage.after(due(entry, spec));
+  }
+
+  private static Stage due(PackageRecord entry, PackageSpec spec) {
+    if (entry.state() != StageState.COMPLETE) {
+      return entry.stage();
+    }
+    if (entry.stage().before(Stage.CONFIG)) {
+      return Stage.CONFIG;
+    }
+    return entry.stage() == Stage.CONFIG && PackageProgress.owesInterrupt(spec, entry, List.of())
+        ? Stage.INTERRUPT
+        : Stage.POST_INTERRUPT;
   }
 
   private static PackageRecord again(PackageRecord entry, PackageSpec spec, Stage stage) {
-    return new PackageRecord(
-        entry.ref(),
-        entry.image(),
-        entry.containerSha(),
-        stage,
-        StageState.IN_PROGRESS,
-        0,
-        spec.interrupt() instanceof Interrupt.Of && stage != Stage.POST_INTERRUPT,
-        entry.sequence(),
-        entry.unknownMembers(),
-        entry.configDigest());
+    return entry.movedTo(stage, spec).withInterruptPending(spec.interrupt() instanceof Interrupt.Of && stage != Stage.POST_INTERRUPT);
   }
 
   /// `reset --package`.
@@ -95,9 +100,10 @@ final class RecordCommands {
     if (refused(nodes, nodeWright, name)) {
       return false;
     }
-    boolean removed = false;
+    UnaryOperator<RolloutRecord> order = restartOrder(nodes, nodeWright, name::equals);
+ boolean removed = false;
     for (Node node : nodes) {
-      removed |= removeEntries(node, nodeWright, name);
+      removed |= removeEntries(node, nodeWright, name, order);
     }
     return removed;
   }
@@ -112,34 +118,64 @@ final class RecordCommands {
       return false;
     }
     Optional<NodeWrightView> view = nodeWright(nodeWright);
+    UnaryOperator<RolloutRecord> order =
+        onNode.isEmpty() ? restartOrder(nodes, nodeWright, _ -> true) : KEEP_ORDER;
+    List<String> keys = List.of(Keys.nodeState(nodeWright), Keys.status(nodeWright), Keys.drainStart(nodeWright), Keys.drainBlocked(nodeWright), Keys.rebooted(nodeWright), Keys.version(nodeWright));
     for (Node node : nodes) {
       edit(
           node,
           (annotations, labels) -> {
-            List.of(
-                    Keys.nodeState(nodeWright),
-                    Keys.status(nodeWright),
-                    Keys.drainStart(nodeWright),
-                    Keys.drainBlocked(nodeWright),
-                    Keys.rebooted(nodeWright),
-                    Keys.version(nodeWright))
-                .forEach(annotations::remove);
-            labels.remove(Keys.status(nodeWright));
+            boolean changed = annotations.keySet().removeAll(keys);
+            changed |= labels.remove(Keys.status(nodeWright)) != null;
             if (view.filter(each -> each.spec().nodeSelector().matches(labels)).isEmpty()) {
-              releaseCordon(annotations, nodeWright);
+              changed |= releaseCordon(annotations, nodeWright);
+            }
+            if (view.isEmpty() && (changed || annotations.containsKey(Keys.managed(nodeWright)))) {
+              annotations.put(Keys.managed(nodeWright), "{}");
+              annotations.remove(Keys.rollout(nodeWright));
+            } else if (changed) {
+              annotations.putIfAbsent(Keys.managed(nodeWright), "{}");
+              editRollout(annotations, nodeWright, order);
             }
           });
     }
     return true;
   }
 
-  /// No later run would release it. The node stays unschedulable.
-  private static void releaseCordon(Map<String, String> annotations, String nodeWright) {
-    if (annotations.remove(Keys.cordon(nodeWright)) != null
-        && annotations.keySet().stream().noneMatch(key -> key.startsWith(Keys.cordon("")))) {
+  private static UnaryOperator<RolloutRecord> restartOrder(List<Node> nodes, String nodeWright, Predicate<String> packages) {
+    SortedMap<String, Integer> latest = new TreeMap<>();
+    for (Node node : nodes) {
+      rollout(Absent.map(node.getMetadata().getAnnotations()), nodeWright).orders().forEach((name, order) -> latest.merge(name, order.rollout(), Math::max));
+    }
+    latest.keySet().removeIf(packages.negate());
+    return stored -> {
+      RolloutRecord restarted = stored;
+      for (Map.Entry<String, Integer> each : latest.entrySet()) {
+        restarted = restarted.withOrder(each.getKey(), NodeOrder.reset(each.getValue()));
+      }
+      return restarted;
+    };
+  }
+
+  private static void editRollout(Map<String, String> annotations, String nodeWright, UnaryOperator<RolloutRecord> change) {
+    RolloutRecord stored = rollout(annotations, nodeWright);
+    RolloutRecord changed = change.apply(stored);
+    if (!changed.equals(stored)) {
+      annotations.put(Keys.rollout(nodeWright), RolloutRecords.write(changed));
+    }
+  }
+
+  private static RolloutRecord rollout(Map<String, String> annotations, String nodeWright) {
+    return RolloutRecords.read(annotations.getOrDefault(Keys.rollout(nodeWright), "{}"));
+  }
+
+private static boolean releaseCordon(Map<String, String> annotations, String nodeWright) {
+    boolean released = annotations.remove(Keys.cordon(nodeWright)) != null;
+    if (released && annotations.keySet().stream().noneMatch(key -> key.startsWith(Keys.cordon("")))) {
       ScaleDownGuards.read(annotations).added().forEach(annotations::remove);
       annotations.remove(Keys.SCALE_DOWN_GUARDS);
     }
+    return released;
   }
 
   private boolean refused(List<Node> nodes, String nodeWright, String name) {
@@ -154,19 +190,16 @@ final class RecordCommands {
         .anyMatch(PackageRecord::inUninstallCycle);
   }
 
-  private boolean removeEntries(Node node, String nodeWright, String name) {
+  private boolean removeEntries(Node node, String nodeWright, String name, UnaryOperator<RolloutRecord> order) {
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(entries(node, nodeWright));
     boolean removed = entries.keySet().removeIf(ref -> ref.name().equals(name));
     if (removed) {
-      store(node, nodeWright, entries);
+      store(node, nodeWright, entries, order);
     }
     return removed;
   }
 
-  private void store(Node node, String nodeWright, SortedMap<PackageRef, PackageRecord> entries) {
-    edit(
-        node,
-        (annotations, _) -> {
+  private void store(Node node, String nodeWright, SortedMap<PackageRef, PackageRecord> entries, UnaryOperator<RolloutRecord> order) { edit( node, (annotations, _) -> { editRollout(annotations, nodeWright, order);
           if (entries.isEmpty()) {
             annotations.remove(Keys.nodeState(nodeWright));
           } else {

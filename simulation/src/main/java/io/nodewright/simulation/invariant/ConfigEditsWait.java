@@ -1,0 +1,62 @@
+package io.nodewright.simulation.invariant;
+
+import io.nodewright.api.value.Absent;
+import io.nodewright.engine.lifecycle.ConfigChecksum;
+import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.api.job.ConfigMapViews;
+import io.nodewright.simulation.invariant.Findings;
+import java.util.List;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.Optional;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.StageState;
+import java.util.stream.Stream;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.nodewright.simulation.server.Change;
+
+/// LX11: a ConfigMap's data is not replaced while its NodeWright is paused or disabled, while the
+/// package is being uninstalled, or while nodes are still rolling out the data without a failure.
+final class ConfigEditsWait implements Invariant {
+
+  @Override
+  public String id() {
+    return "LX11";
+  }
+
+  @Override
+  public void changed(Moment moment, Change<?> change, Findings findings) {
+    if (!Moment.byOperator(change)
+        || !(change.before() instanceof ConfigMap before)
+        || !(change.after() instanceof ConfigMap after)
+        || Absent.map(before.getData()).equals(Absent.map(after.getData()))) {
+      return;
+    }
+    ConfigMapView map = ConfigMapViews.ofPackage(before).orElse(null);
+    NodeWrightView view = map == null ? null : moment.state().nodeWrights().get(map.nodeWright());
+    if (map == null || view == null || !moment.knewLatest("NodeWright", view.name())) {
+      return;
+    }
+    findings.checked(id());
+    hold(moment, view, map).ifPresent(why -> findings.violated(id(), moment.at(), change.name() + " is replaced, though " + why));
+  }
+
+  private static Optional<String> hold(Moment moment, NodeWrightView view, ConfigMapView map) {
+    if (moment.known(Fact.paused(view.name())) || moment.known(Fact.disabled(view.name()))) {
+      return Optional.of("the NodeWright is paused or disabled");
+    }
+    if (moment.mayBeUnknown(moment.state().lastTouched("Node"))) {
+      return Optional.empty();
+    }
+    ConfigChecksum delivered = ConfigChecksum.of(map.data(), List.of());
+    List<PackageRecord> records =
+        moment.state().selected(view).stream()
+            .flatMap(node -> Stream.ofNullable(moment.state().entries(node, view.name()).get(map.ref())))
+            .filter(entry -> entry.inUninstallCycle() || delivered.matches(entry.configDigest()))
+            .toList();
+    boolean failing = records.stream().anyMatch(entry -> entry.state() == StageState.ERRORING);
+    return records.stream()
+        .filter(entry -> entry.inUninstallCycle() || (!failing && entry.state().open()))
+        .findFirst()
+        .map(entry -> "a node is at (%s, %s)".formatted(entry.stage().word(), entry.state().word()));
+  }
+}
