@@ -19,13 +19,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// Checks with japicmp that programs written against the previous release still compile and link.
+/// Checks with japicmp that programs written against an earlier release still compile and link.
 class JavaApiTest {
-  private static final Path BASELINE = PreviousRelease.FIXTURES.resolve("api-signatures.jar");
-
   /// `api`, `engine` except `engine.internal`, the sandbox launcher, and the types that the
   /// launcher exposes.
   private static final Pattern PUBLIC_API =
@@ -40,17 +39,21 @@ class JavaApiTest {
           Pattern.COMMENTS);
 
   @BeforeAll
-  static void recordBaseline() throws IOException {
-    if (PreviousRelease.RECORDING) {
-      PreviousRelease release = PreviousRelease.provide();
-      ApiSignatures.write(
-          Stream.of("engine", "api", "sandbox").map(release::classes).toList(), BASELINE);
+  static void recordBaselines() throws IOException {
+    for (Release release : Release.values()) {
+      if (release.recording()) {
+        ReleaseBuild build = ReleaseBuild.provide(release);
+        ApiSignatures.write(
+            Stream.of("engine", "api", "sandbox").map(build::classes).toList(), baseline(release));
+      }
     }
   }
 
-  @Test
-  void isCompatibleWithThePreviousRelease(@TempDir Path folder) throws IOException {
-    List<JApiClass> broken = incompatibilities(folder, Engine.class, Keys.class, Sandbox.class);
+  @ParameterizedTest(name = "is compatible with {0}")
+  @EnumSource
+  void isCompatible(Release release, @TempDir Path folder) throws IOException {
+    List<JApiClass> broken =
+        incompatibilities(release, folder, Engine.class, Keys.class, Sandbox.class);
 
     Options report = Options.newDefault();
     report.setOutputOnlyModifications(true);
@@ -61,15 +64,20 @@ class JavaApiTest {
                 + new StdoutOutputGenerator(report, new ArrayList<>(broken)).generate());
   }
 
-  @Test
-  void reportsARemovedType(@TempDir Path folder) throws IOException {
+  @ParameterizedTest(name = "reports a type removed since {0}")
+  @EnumSource
+  void reportsARemovedType(Release release, @TempDir Path folder) throws IOException {
     assertTrue(
-        incompatibilities(folder, Engine.class, Keys.class).stream()
+        incompatibilities(release, folder, Engine.class, Keys.class).stream()
             .anyMatch(type -> type.getFullyQualifiedName().equals(Sandbox.class.getName())));
   }
 
-  private static List<JApiClass> incompatibilities(Path folder, Class<?>... modules)
-      throws IOException {
+  private static Path baseline(Release release) {
+    return release.fixtures().resolve("api-signatures.jar");
+  }
+
+  private static List<JApiClass> incompatibilities(
+      Release release, Path folder, Class<?>... modules) throws IOException {
     Path current =
         ApiSignatures.write(
             Stream.of(modules).map(Checkout::locationOf).toList(), folder.resolve("current.jar"));
@@ -82,7 +90,7 @@ class JavaApiTest {
             List.of(Pattern.compile("io\\.nodewright\\.sandbox\\..*")));
     return new JarArchiveComparator(options)
             .compare(
-                new JApiCmpArchive(BASELINE.toFile(), PreviousRelease.COMMIT),
+                new JApiCmpArchive(baseline(release).toFile(), release.commit()),
                 new JApiCmpArchive(current.toFile(), "current"))
             .stream()
             .filter(type -> type.getOldClass().isPresent())

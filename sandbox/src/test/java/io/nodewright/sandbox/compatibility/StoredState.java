@@ -13,8 +13,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -25,12 +27,18 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Records what a release stored in a cluster and on its hosts, and loads it into another sandbox.
 final class StoredState {
-  private static final Path OBJECTS = PreviousRelease.FIXTURES.resolve("objects.json");
-  private static final Path HOSTS = PreviousRelease.FIXTURES.resolve("hosts.json");
+  static final String OBJECTS = "objects.json";
+  private static final String HOSTS = "hosts.json";
+  private static final String WEBHOOK_SECRET = "/registry/secrets/nodewright/webhook-cert";
   private static final JsonMapper JSON = new JsonMapper();
   private static final Pattern TIMESTAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
   private static final List<String> HOST_PATHS =
-      List.of("/etc/skyhook", "/var/lib/skyhook", RebootRollout.JOURNAL, "/var/log/systemctl.log");
+      List.of(
+          "/etc/skyhook",
+          "/var/lib/skyhook",
+          BlockedRollout.JOURNAL,
+          ConfigEditRollout.SETTING,
+          "/var/log/systemctl.log");
 
   /// Owners come first, or the garbage collector would delete their dependents during the load.
   private static final List<Resource> RESOURCES =
@@ -39,6 +47,9 @@ final class StoredState {
           new Resource(
               "/apis/nodewright.nvidia.com/v1alpha1/deploymentpolicies",
               "nodewright.nvidia.com/deploymentpolicies"),
+          new Resource(
+              "/apis/nodewright.nvidia.com/v1alpha1/maintenancepolicies",
+              "nodewright.nvidia.com/maintenancepolicies"),
           new Resource(
               "/apis/nodewright.nvidia.com/v1alpha1/nodewrights",
               "nodewright.nvidia.com/nodewrights"),
@@ -54,11 +65,15 @@ final class StoredState {
 
   private StoredState() {}
 
-  static void record(Sandbox sandbox) throws IOException {
+  static void record(Sandbox sandbox, Release release) throws IOException {
     ObjectNode recording = JSON.createObjectNode().put("recordedAt", Instant.now().toString());
     ObjectNode objects = recording.putObject("objects");
     for (Resource resource : RESOURCES) {
-      JsonNode list = JSON.readTree(sandbox.client().raw(resource.listPath()));
+      String response = sandbox.client().raw(resource.listPath());
+      if (response == null) {
+        continue; // the release does not have this kind
+      }
+      JsonNode list = JSON.readTree(response);
       for (JsonNode item : list.path("items")) {
         item.withObjectProperty("metadata").remove(List.of("resourceVersion", "managedFields"));
         objects
@@ -70,23 +85,30 @@ final class StoredState {
             .setAll((ObjectNode) item);
       }
     }
-    Files.createDirectories(PreviousRelease.FIXTURES);
-    Files.writeString(OBJECTS, recording.toPrettyString() + "\n");
+    WebhookSecret.removeKey(objects.required(WEBHOOK_SECRET));
+    Files.createDirectories(release.fixtures());
+    Files.writeString(release.fixtures().resolve(OBJECTS), recording.toPrettyString() + "\n");
     ObjectNode hosts = JSON.createObjectNode();
     for (int i = 0; i < sandbox.options().nodes(); i++) {
       recordHost(sandbox.node("node-" + i), hosts.putObject("node-" + i));
     }
-    Files.writeString(HOSTS, hosts.toPrettyString() + "\n");
+    Files.writeString(release.fixtures().resolve(HOSTS), hosts.toPrettyString() + "\n");
   }
 
   /// Writes the objects directly to etcd. The API would assign new UIDs, drop the status, and apply
   /// today's defaults and validation, none of which happens to stored objects in an upgrade.
-  static void load(Sandbox sandbox) throws IOException, InterruptedException {
-    JsonNode recording = JSON.readTree(OBJECTS);
+  static void load(Sandbox sandbox, Release release)
+      throws IOException, InterruptedException, GeneralSecurityException {
+    JsonNode recording = JSON.readTree(release.fixtures().resolve(OBJECTS));
+    Duration age =
+        Duration.between(Instant.parse(recording.path("recordedAt").asString()), Instant.now())
+            .truncatedTo(ChronoUnit.SECONDS);
+    JsonNode objects = adapt(recording.path("objects"), recording, age, sandbox);
+    WebhookSecret.reissue(objects.required(WEBHOOK_SECRET), age);
     try (HttpClient etcd = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       URI put =
           URI.create("http://127.0.0.1:%d/v3/kv/put".formatted(sandbox.controlPlane().etcdPort()));
-      for (var object : adapt(recording.path("objects"), recording, sandbox).properties()) {
+      for (var object : objects.properties()) {
         String body =
             JSON.writeValueAsString(
                 Map.of(
@@ -101,7 +123,8 @@ final class StoredState {
         assertEquals(200, response.statusCode(), response.body());
       }
     }
-    for (var host : adapt(JSON.readTree(HOSTS), recording, sandbox).properties()) {
+    JsonNode hosts = JSON.readTree(release.fixtures().resolve(HOSTS));
+    for (var host : adapt(hosts, recording, age, sandbox).properties()) {
       for (var file : host.getValue().properties()) {
         Path path = sandbox.node(host.getKey()).file(file.getKey());
         Files.createDirectories(path.getParent());
@@ -111,14 +134,12 @@ final class StoredState {
   }
 
   /// Shifts timestamps to the present, and substitutes this sandbox's node UIDs and boot IDs.
-  private static JsonNode adapt(JsonNode content, JsonNode recording, Sandbox sandbox) {
-    long age =
-        Duration.between(Instant.parse(recording.path("recordedAt").asString()), Instant.now())
-            .toSeconds();
+  private static JsonNode adapt(
+      JsonNode content, JsonNode recording, Duration age, Sandbox sandbox) {
     String text =
         TIMESTAMP
             .matcher(content.toString())
-            .replaceAll(time -> Instant.parse(time.group()).plusSeconds(age).toString());
+            .replaceAll(time -> Instant.parse(time.group()).plus(age).toString());
     for (Node node : sandbox.client().nodes().list().getItems()) {
       JsonNode recorded =
           recording.path("objects").required("/registry/minions/" + node.getMetadata().getName());

@@ -1,6 +1,7 @@
 package io.nodewright.sandbox.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.api.Keys;
 import io.nodewright.sandbox.ChartRelease;
@@ -10,36 +11,34 @@ import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
 import io.nodewright.sandbox.binaries.KubernetesVersion;
-import java.io.ByteArrayInputStream;
+import io.nodewright.sandbox.rollout.RolloutWatch;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// This build takes over a rollout from the previous release in the middle of a drain: node-0 is
-/// complete, node-1 is cordoned, and node-2 has not started.
+/// This build takes over a rollout from each earlier release in the middle of a drain.
 @Tag("sandbox")
+@ParameterizedClass(name = "{0}")
+@EnumSource(Release.class)
 class UpgradeTest {
   private final TestFolder folder = new TestFolder();
+  private final Release release;
   private final Sandbox sandbox;
-  private final RebootRollout rollout;
+  private final BlockedRollout rollout;
 
-  UpgradeTest() throws IOException {
-    // The previous release's CRD installs only on 1.34.
-    sandbox =
-        Sandbox.start(
-            SandboxOptions.in(folder.path())
-                .withKubernetes(KubernetesVersion.V1_34)
-                .withNodes(3)
-                .withAudit());
-    rollout = new RebootRollout(sandbox);
+  UpgradeTest(Release release) throws IOException {
+    this.release = release;
+    rollout =
+        switch (release) {
+          case FIRST -> new RebootRollout(startSandbox(3));
+          case SECOND -> new ConfigEditRollout(startSandbox(ConfigEditRollout.NODES.size()));
+        };
+    sandbox = rollout.sandbox;
   }
 
   @AfterEach
@@ -51,7 +50,7 @@ class UpgradeTest {
   @Test
   @Tag("slow")
   void fromTheRunningRelease() throws Exception {
-    PreviousRelease previous = PreviousRelease.provide();
+    ReleaseBuild previous = ReleaseBuild.provide(release);
     ChartRelease installed =
         ChartRelease.install(
             sandbox,
@@ -60,10 +59,10 @@ class UpgradeTest {
     sandbox.images().addAgent(installed.agentImage(), previous.classPath("agent"));
     try (OperatorProcess _ = installed.startOperator(previous.classPath("operator"))) {
       rollout.start();
-      rollout.awaitBlockedDrain(0);
+      rollout.awaitBlocked(Instant.EPOCH);
     }
-    if (PreviousRelease.RECORDING) {
-      StoredState.record(sandbox);
+    if (release.recording()) {
+      StoredState.record(sandbox, release);
     }
 
     assertTakesOver(ChartRelease.install(sandbox, List.of()));
@@ -71,21 +70,33 @@ class UpgradeTest {
 
   @Test
   void fromRecordedState() throws Exception {
-    ChartRelease release = ChartRelease.install(sandbox, List.of());
-    StoredState.load(sandbox);
+    ChartRelease chart = ChartRelease.install(sandbox, List.of());
+    StoredState.load(sandbox, release);
 
-    assertTakesOver(release);
+    assertTakesOver(chart);
   }
 
-  private void assertTakesOver(ChartRelease release) throws IOException, GeneralSecurityException {
-    X509Certificate stored = webhookCertificate();
-    long refused = rollout.refusedEvictions();
-    try (OperatorProcess operator = release.startOperator()) {
-      rollout.awaitBlockedDrain(refused);
+  private Sandbox startSandbox(int nodes) throws IOException {
+    // The first release's CRD installs only on 1.34.
+    return Sandbox.start(
+        SandboxOptions.in(folder.path())
+            .withKubernetes(KubernetesVersion.V1_34)
+            .withNodes(nodes)
+            .withAudit());
+  }
+
+  private void assertTakesOver(ChartRelease chart) throws IOException {
+    String stored = webhookCertificate();
+    Instant upgraded = Instant.now();
+    try (RolloutWatch watch = new RolloutWatch(sandbox.client(), "training");
+        OperatorProcess operator = chart.startOperator()) {
+      rollout.awaitBlocked(upgraded);
       rollout.finish();
 
+      assertEquals(rollout.maxUnavailable(), watch.mostOurs(), "nodes cordoned at once");
       assertHonorsHostRecords();
-      assertKeptOrRenewed(stored);
+      // The API server has called the webhooks by now, so the stored certificate is also served.
+      assertEquals(stored, webhookCertificate(), "the stored certificate is adopted");
       operator.kill();
     }
   }
@@ -99,34 +110,22 @@ class UpgradeTest {
         node ->
             node.toBuilder()
                 .editMetadata()
-                .removeFromAnnotations(Keys.nodeState(RebootRollout.NAME))
+                .removeFromAnnotations(Keys.nodeState(BlockedRollout.NAME))
                 .endMetadata()
                 .build());
     rollout.await("node-0 starts over", () -> rollout.journal("node-0").size() > before);
-    assertEquals("base apply-check", rollout.journal("node-0").get(before));
+    String first = rollout.journal("node-0").get(before);
+    assertTrue(first.startsWith("base apply-check"), first);
   }
 
-  /// The recorded certificate ages, so it may be due for renewal when this test runs.
-  private void assertKeptOrRenewed(X509Certificate stored) throws GeneralSecurityException {
-    Duration age = Duration.between(stored.getNotBefore().toInstant(), Instant.now());
-    if (age.isPositive() && age.toDays() < 180) {
-      assertEquals(stored, webhookCertificate());
-    }
-    webhookCertificate().checkValidity();
-  }
-
-  private X509Certificate webhookCertificate() throws GeneralSecurityException {
-    String pem =
-        sandbox
-            .client()
-            .secrets()
-            .inNamespace(OperatorProcess.NAMESPACE)
-            .withName("webhook-cert")
-            .require()
-            .getData()
-            .get("tls.crt");
-    return (X509Certificate)
-        CertificateFactory.getInstance("X.509")
-            .generateCertificate(new ByteArrayInputStream(Base64.getDecoder().decode(pem)));
+  private String webhookCertificate() {
+    return sandbox
+        .client()
+        .secrets()
+        .inNamespace(OperatorProcess.NAMESPACE)
+        .withName("webhook-cert")
+        .require()
+        .getData()
+        .getOrDefault("tls.crt", "");
   }
 }

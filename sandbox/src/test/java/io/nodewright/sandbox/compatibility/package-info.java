@@ -1,4 +1,4 @@
-/// Compatibility with the previous release and with each supported Kubernetes version.
+/// Compatibility with earlier releases and with each supported Kubernetes version.
 @NullMarked
 package io.nodewright.sandbox.compatibility;
 

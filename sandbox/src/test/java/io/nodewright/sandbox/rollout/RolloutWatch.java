@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Watches a workload and the nodes during a rollout, and keeps the extremes of what it saw.
-final class RolloutWatch implements AutoCloseable {
+public final class RolloutWatch implements AutoCloseable {
   private final Set<String> healthy = new HashSet<>();
   private final Set<String> ours = new HashSet<>();
   private final SharedIndexInformer<Pod> pods;
@@ -22,7 +22,7 @@ final class RolloutWatch implements AutoCloseable {
   private int mostOurs;
 
   /// Watches the Pods of `app` in the namespace default, and all nodes.
-  RolloutWatch(KubernetesClient client, String app) {
+  public RolloutWatch(KubernetesClient client, String app) {
     pods =
         client
             .pods()
@@ -49,7 +49,7 @@ final class RolloutWatch implements AutoCloseable {
   }
 
   /// The most nodes that had a cordon of ours at any time since it began.
-  synchronized int mostOurs() {
+  public synchronized int mostOurs() {
     return mostOurs;
   }
 

@@ -10,39 +10,27 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The previous release, built from git history into the user's cache.
+/// A release, built from git history into the user's cache.
 ///
 /// @param root its source tree
-record PreviousRelease(Path root) {
-  static final String COMMIT = "d56e176";
-
-  /// Committed recordings of that release, so that the default suite needs no git history.
-  static final Path FIXTURES = Checkout.root().resolve("sandbox/src/test/releases").resolve(COMMIT);
-
-  /// Whether this run records the fixtures again.
-  static final boolean RECORDING = Boolean.getBoolean("release.record");
-
-  /// Builds the release, unless it is cached or `-Drelease.dir` names a built copy.
-  static PreviousRelease provide() throws IOException {
-    String built = System.getProperty("release.dir");
-    if (built != null) {
-      return new PreviousRelease(Path.of(built));
-    }
+record ReleaseBuild(Path root) {
+  /// Builds the release, unless it is cached.
+  static ReleaseBuild provide(Release release) throws IOException {
     Path cache =
         Files.createDirectories(
             ProgramCache.caches(System.getenv()).resolve("nodewright-releases"));
-    Path root = cache.resolve(COMMIT);
+    Path root = cache.resolve(release.commit());
     if (!Files.exists(root)) {
       Path work = Files.createTempDirectory(cache, "build");
       try {
-        export(work);
+        export(release.commit(), work);
         build(work);
         Files.move(work, root);
       } finally {
         FolderRemoval.of(work);
       }
     }
-    return new PreviousRelease(root);
+    return new ReleaseBuild(root);
   }
 
   Path classes(String module) {
@@ -56,15 +44,15 @@ record PreviousRelease(Path root) {
     }
   }
 
-  private static void export(Path work) throws IOException {
+  private static void export(String commit, Path work) throws IOException {
     String archive = work.resolve("source.tar").toString();
     try {
       Commands.run(
-          new ProcessBuilder("git", "archive", "-o", archive, COMMIT)
+          new ProcessBuilder("git", "archive", "-o", archive, commit)
               .directory(Checkout.root().toFile()));
     } catch (IOException e) {
       throw new IOException(
-          "cannot read commit " + COMMIT + "; in a shallow clone, run git fetch --unshallow", e);
+          "cannot read commit " + commit + "; in a shallow clone, run git fetch --unshallow", e);
     }
     Commands.run(
         new ProcessBuilder("tar", "-xf", archive, "--exclude=*/src/test").directory(work.toFile()));
