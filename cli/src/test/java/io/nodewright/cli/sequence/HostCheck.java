@@ -1,0 +1,94 @@
+package io.nodewright.cli.sequence;
+
+import io.nodewright.cli.sequence.HostState.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/// Compares a host with the spec. It replays the host's journal to find the files that were there
+/// at the last boot or restart.
+final class HostCheck {
+  private final List<String> differences = new ArrayList<>();
+  private final SortedMap<String, String> inEffect = new TreeMap<>();
+  private final HostState host;
+  private Step last;
+
+  private HostCheck(HostState host) {
+    this.host = host;
+    String firstBoot = host.steps().isEmpty() ? host.bootId() : host.steps().getFirst().bootId();
+    last = new Step("", "", firstBoot, 0, new TreeMap<>());
+  }
+
+  /// @param interrupt the package's own interrupt
+  static List<String> differences(HostState host, Spec spec, Interrupt interrupt) {
+    HostCheck check = new HostCheck(host);
+    host.steps().forEach(check::replay);
+    check.replayInterrupts(host.bootId(), host.calls().size());
+    check.compare("files", spec.files(), host.files(), _ -> true);
+    // An uninstall declares only the package's own interrupt.
+    Predicate<String> declared =
+        file ->
+            file.equals(TestPackage.VERSION)
+                ? interrupt != Interrupt.NONE
+                : declaresInterrupt(file) && !spec.uninstalling();
+    check.compare(
+        "in effect since the last boot or restart", spec.files(), check.inEffect, declared);
+    return check.differences;
+  }
+
+  private void replay(Step step) {
+    replayInterrupts(step.bootId(), step.calls());
+    // A first install declares no config interrupt, so its config counts as in effect.
+    if (last.files().keySet().stream().noneMatch(HostCheck::declaresInterrupt)) {
+      takeEffect(step.files(), HostCheck::declaresInterrupt);
+    }
+    last = step;
+  }
+
+  private void replayInterrupts(String bootId, int callCount) {
+    List<String> calls = host.calls().subList(last.calls(), callCount);
+    if (!bootId.equals(last.bootId())) {
+      takeEffect(last.files(), _ -> true);
+    }
+    if (calls.contains("restart " + TestPackage.CONFIG_SERVICE)) {
+      takeEffect(last.files(), file -> file.startsWith(TestPackage.SERVICE_KEYS));
+    }
+    if (calls.contains("restart " + TestPackage.PACKAGE_SERVICE)) {
+      takeEffect(last.files(), TestPackage.VERSION::equals);
+    }
+    if (Collections.frequency(calls, "reboot") > 1) {
+      differences.add("rebooted more than once after " + last.mode() + ", with no step in between");
+    }
+  }
+
+  private void takeEffect(SortedMap<String, String> files, Predicate<String> affected) {
+    inEffect.keySet().removeIf(affected);
+    inEffect.putAll(select(files, affected));
+  }
+
+  private void compare(
+      String what,
+      SortedMap<String, String> expected,
+      SortedMap<String, String> actual,
+      Predicate<String> compared) {
+    if (!select(expected, compared).equals(select(actual, compared))) {
+      differences.add(
+          "%s: expected %s, found %s"
+              .formatted(what, select(expected, compared), select(actual, compared)));
+    }
+  }
+
+  private static SortedMap<String, String> select(
+      SortedMap<String, String> files, Predicate<String> wanted) {
+    SortedMap<String, String> selected = new TreeMap<>(files);
+    selected.keySet().removeIf(wanted.negate());
+    return selected;
+  }
+
+  private static boolean declaresInterrupt(String file) {
+    return file.startsWith(TestPackage.KERNEL_KEYS) || file.startsWith(TestPackage.SERVICE_KEYS);
+  }
+}

@@ -1,0 +1,129 @@
+package io.nodewright.cli.sequence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.nodewright.cli.sequence.HostState.Step;
+import io.nodewright.cli.sequence.UserAction.SetKey;
+import io.nodewright.cli.sequence.UserAction.Uninstall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Shows that the checks of the sequences find faults, which a correct operator never does.
+class HostCheckTest {
+  private static final Spec INSTALLED =
+      Spec.initial(new TreeMap<>(Map.of("kernel.a", "v0", "service.a", "v0")));
+  private static final Spec KERNEL = INSTALLED.after(new SetKey("kernel.a", "v1"));
+  private static final Spec SERVICE = INSTALLED.after(new SetKey("service.a", "v1"));
+  private static final Spec PLAIN = INSTALLED.after(new SetKey("plain.a", "v1"));
+  private static final Spec UNINSTALLED = INSTALLED.after(new Uninstall());
+  private static final String NOT_IN_EFFECT = "in effect since the last boot or restart";
+
+  static Stream<Arguments> histories() {
+    return Stream.of(
+        arguments("a first install needs no config interrupt", installed(), INSTALLED, ""),
+        arguments("a missed edit is found", installed(), PLAIN, "files"),
+        arguments("a plain key needs no interrupt", installed().step(PLAIN), PLAIN, ""),
+        arguments("a reboot applies a kernel key", installed().step(KERNEL).reboot(), KERNEL, ""),
+        arguments(
+            "a reboot applies a service key", installed().step(SERVICE).reboot(), SERVICE, ""),
+        arguments(
+            "a restart applies a service key", installed().step(SERVICE).restart(), SERVICE, ""),
+        arguments(
+            "a restart does not apply a kernel key",
+            installed().step(KERNEL).restart(),
+            KERNEL,
+            NOT_IN_EFFECT),
+        arguments(
+            "a reboot before the edit does not count",
+            installed().reboot().step(KERNEL),
+            KERNEL,
+            NOT_IN_EFFECT),
+        arguments(
+            "a revert after the reboot needs another",
+            installed().step(KERNEL).reboot().step(INSTALLED),
+            INSTALLED,
+            NOT_IN_EFFECT),
+        arguments(
+            "a reinstall is a first install",
+            installed().step(UNINSTALLED).step(KERNEL),
+            KERNEL,
+            ""),
+        arguments("a package that was not removed is found", installed(), UNINSTALLED, "files"),
+        arguments(
+            "a repeated reboot is found",
+            installed().step(KERNEL).reboot().reboot(),
+            KERNEL,
+            "rebooted more than once after config, with no step in between"));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("histories")
+  void comparesAHostWithTheSpec(String title, History history, Spec spec, String difference) {
+    assertEquals(difference, history.differences(spec, Interrupt.NONE));
+  }
+
+  @Test
+  void requiresThePackagesOwnInterruptAfterInstallAndUninstall() {
+    History history = installed();
+    assertEquals(NOT_IN_EFFECT, history.differences(INSTALLED, Interrupt.REBOOT));
+    assertEquals("", history.reboot().differences(INSTALLED, Interrupt.REBOOT));
+    assertEquals(
+        NOT_IN_EFFECT, history.step(UNINSTALLED).differences(UNINSTALLED, Interrupt.REBOOT));
+    assertEquals("", history.reboot().differences(UNINSTALLED, Interrupt.REBOOT));
+  }
+
+  @Test
+  void findsARebootWithoutACause() {
+    RebootCauses causes = new RebootCauses(Interrupt.NONE);
+    causes.edited(INSTALLED, KERNEL);
+    assertEquals(List.of(), causes.settle(1));
+
+    causes.edited(INSTALLED, SERVICE);
+    causes.rerun();
+    assertEquals(List.of("rebooted 1 time(s) for 0 cause(s)"), causes.settle(2));
+  }
+
+  private static History installed() {
+    return new History().step(INSTALLED);
+  }
+
+  static final class History {
+    private final List<Step> steps = new ArrayList<>();
+    private final List<String> calls = new ArrayList<>();
+    private int boot;
+
+    History step(Spec result) {
+      steps.add(new Step("config", "1.0.0", "boot-" + boot, calls.size(), result.files()));
+      return this;
+    }
+
+    History reboot() {
+      calls.add("reboot");
+      boot++;
+      return this;
+    }
+
+    History restart() {
+      calls.add("restart " + TestPackage.CONFIG_SERVICE);
+      return this;
+    }
+
+    /// The kinds of the differences, without their values.
+    String differences(Spec spec, Interrupt interrupt) {
+      HostState host = new HostState(steps.getLast().files(), "boot-" + boot, steps, calls);
+      return String.join(
+          "; ",
+          HostCheck.differences(host, spec, interrupt).stream()
+              .map(difference -> difference.split(":", 2)[0])
+              .toList());
+    }
+  }
+}

@@ -1,0 +1,11 @@
+package io.nodewright.cli.sequence;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Runs `kubectl nodewright`.
+@FunctionalInterface
+public interface Plugin {
+  /// Returns the error output if the command fails.
+  Optional<String> run(Path kubeconfig, String... arguments);
+}

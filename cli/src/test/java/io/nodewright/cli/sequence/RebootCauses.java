@@ -1,0 +1,57 @@
+package io.nodewright.cli.sequence;
+
+import java.util.List;
+import java.util.Map;
+
+/// Counts the causes for a reboot that one host has had since the NodeWright was last Ready.
+final class RebootCauses {
+  private final Interrupt interrupt;
+  private int causes;
+  private int earlierReboots;
+
+  /// Starts with the first install.
+  ///
+  /// @param interrupt the package's own interrupt
+  RebootCauses(Interrupt interrupt) {
+    this.interrupt = interrupt;
+    add(interrupt == Interrupt.REBOOT);
+  }
+
+  void edited(Spec before, Spec after) {
+    boolean reinstalls =
+        !before.version().equals(after.version()) || before.uninstalling() != after.uninstalling();
+    add(
+        (reinstalls && interrupt == Interrupt.REBOOT)
+            || !kernelKeys(before).equals(kernelKeys(after)));
+  }
+
+  void rerun() {
+    add(interrupt == Interrupt.REBOOT);
+  }
+
+  /// Reports reboots that had no cause, and starts a new count.
+  List<String> settle(int totalReboots) {
+    int reboots = totalReboots - earlierReboots;
+    List<String> differences =
+        reboots > causes
+            ? List.of("rebooted %d time(s) for %d cause(s)".formatted(reboots, causes))
+            : List.of();
+    earlierReboots = totalReboots;
+    causes = 0;
+    return differences;
+  }
+
+  /// Any change may cancel the Job of an earlier reboot before its result is recorded. That reboot
+  /// is then still owed, and runs again.
+  private void add(boolean declaresReboot) {
+    if (declaresReboot || causes > 0) {
+      causes++;
+    }
+  }
+
+  private static List<Map.Entry<String, String>> kernelKeys(Spec spec) {
+    return spec.config().entrySet().stream()
+        .filter(entry -> entry.getKey().startsWith(TestPackage.KERNEL_KEYS))
+        .toList();
+  }
+}

@@ -1,0 +1,46 @@
+package io.nodewright.cli.sequence;
+
+/// Something that a user does during a rollout. Nodes are given by their index in the sequence.
+sealed interface UserAction {
+  /// An edit of the NodeWright.
+  sealed interface Edit extends UserAction {}
+
+  /// A command of the plugin.
+  sealed interface Command extends UserAction {}
+
+  record SetKey(String key, String value) implements Edit {}
+
+  record RemoveKey(String key) implements Edit {}
+
+  /// Restores the config from before the last config edit.
+  record Revert() implements Edit {}
+
+  record Upgrade() implements Edit {}
+
+  record UpgradeToFailingVersion() implements Edit {}
+
+  /// Goes to the next lower working version, and ends an uninstall.
+  record Downgrade() implements Edit {}
+
+  record Uninstall() implements Edit {}
+
+  record CancelUninstall() implements Edit {}
+
+  record Rerun(int node) implements Command {}
+
+  record RerunConfig(int node) implements Command {}
+
+  record ResetNode(int node) implements Command {}
+
+  record ResetPackage() implements Command {}
+
+  record Reset() implements Command {}
+
+  record CloseWindow() implements UserAction {}
+
+  record OpenWindow() implements UserAction {}
+
+  record WipeNodeWrightStatus() implements UserAction {}
+
+  record WipePolicyStatus() implements UserAction {}
+}
