@@ -15,6 +15,7 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -175,6 +176,13 @@ class ConfigGateTest {
               assertEquals("config/in_progress", fleet.at("n2", "nw", P));
               assertEquals("CONFIG_CHANGE_HELD", fleet.verdict("", "p"));
               assertEquals("CONFIG_CHANGE_HELD", fleet.verdict("n1", "p"));
+              assertTrue(
+                  fleet.last().verdicts().stream()
+                      .filter(
+                          each ->
+                              each.packageName().equals("p")
+                                  && each.reason() == Verdict.Reason.CONFIG_CHANGE_HELD)
+                      .allMatch(each -> each.message().contains("keys [a]")));
               assertEquals(fleet.now().plus(Duration.ofSeconds(30)), fleet.last().lookAgainAt());
               assertEquals(
                   1,

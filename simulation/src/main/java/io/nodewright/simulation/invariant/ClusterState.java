@@ -1,12 +1,11 @@
 package io.nodewright.simulation.invariant;
 
-import io.nodewright.engine.snapshot.RolloutRecord;
-import io.nodewright.api.node.RolloutRecords;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
+import io.nodewright.api.node.RolloutRecords;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.Absent;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -18,6 +17,7 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.simulation.operator.Writer;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The stored objects, decoded, with the time of each change.
 public final class ClusterState {
-
-  
 
   private final ApiServer server;
   private final Map<Fact, Instant> since = new HashMap<>();
@@ -75,7 +73,8 @@ public final class ClusterState {
     } else if (change.kind() == Kind.NODEWRIGHT) {
       nodeWright(change);
     } else if (change.kind() == Kind.JOB) {
-      job(change); }
+      job(change);
+    }
   }
 
   /// Since when a fact is true; empty when it is not.
@@ -93,9 +92,8 @@ public final class ClusterState {
     return nodeWrightWent;
   }
 
-
-
-  /// Whether a person wrote the record in place of an unreadable one, so that its config is unknown.
+  /// Whether a person wrote the record in place of an unreadable one, so that its config is
+  /// unknown.
   boolean vouched(String nodeWright, PackageRef ref, String node) {
     return vouched.containsKey(new Vouched(nodeWright, ref, node));
   }
@@ -215,10 +213,11 @@ public final class ClusterState {
                         .entrySet()));
   }
 
-static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entries) {
+  static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entries) {
     PackageRecord entry = entries.get(spec.ref());
     return entry != null
-        && entries.values().stream().noneMatch(other -> sameName(other, spec) && other.sequence() > entry.sequence())
+        && entries.values().stream()
+            .noneMatch(other -> sameName(other, spec) && other.sequence() > entry.sequence())
         && entry.state() == StageState.COMPLETE
         && (entry.stage() == Stage.POST_INTERRUPT
             || (entry.stage() == Stage.CONFIG
@@ -234,8 +233,6 @@ static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entri
   private static boolean sameName(PackageRecord entry, PackageSpec spec) {
     return entry.ref().name().equals(spec.name());
   }
-
-
 
   static boolean uninstallRequested(NodeWrightView nodeWright, PackageSpec spec) {
     return spec.uninstallEnabled() && (spec.uninstallApply() || nodeWright.deleting());
@@ -258,7 +255,9 @@ static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entri
   /// nodes where it has something to uninstall, or may have.
   private boolean holdsBack(NodeWrightView nodeWright, Node node) {
     if (!nodeWright.deleting()) {
-      return !complete(nodeWright, node) || awaitsConfig(nodeWright, node); } NodeState record = record(node, nodeWright.name());
+      return !complete(nodeWright, node) || awaitsConfig(nodeWright, node);
+    }
+    NodeState record = record(node, nodeWright.name());
     return nodeWright.spec().packages().values().stream()
         .filter(PackageSpec::uninstallEnabled)
         .anyMatch(
@@ -272,7 +271,9 @@ static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entri
   private boolean awaitsConfig(NodeWrightView nodeWright, Node node) {
     SortedMap<PackageRef, PackageRecord> entries = entries(node, nodeWright.name());
     return nodeWright.spec().packages().values().stream()
-        .anyMatch(spec -> entries.containsKey(spec.ref()) && entries.get(spec.ref()).configOutdated(spec));
+        .anyMatch(
+            spec ->
+                entries.containsKey(spec.ref()) && entries.get(spec.ref()).configOutdated(spec));
   }
 
   private void node(Change<?> change) {
@@ -332,8 +333,6 @@ static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entri
     return Absent.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
         .anyMatch(taint -> taint.getKey().startsWith(prefix));
   }
-
-
 
   private void nodeWright(Change<?> change) {
     String name = change.name();
@@ -403,8 +402,6 @@ static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entri
     }
   }
 
-
-
   /// Whether the record says something else now, other than that it goes on with the config that it
   /// has; one that cannot be read may come back as it was.
   private boolean moved(Map.Entry<Vouched, PackageRecord> each, Node after) {
@@ -416,7 +413,8 @@ static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entri
   /// Unchanged, from `config` to its end, or to the stages that follow it.
   private static boolean goesOn(PackageRecord before, @Nullable PackageRecord after) {
     return after != null
-        && (after.at(before.stage(), before.state()) || after.stage().after(Stage.CONFIG)
+        && (after.at(before.stage(), before.state())
+            || after.stage().after(Stage.CONFIG)
             || (before.openAt(Stage.CONFIG)
                 && after.stage() == Stage.CONFIG
                 && after.state() == StageState.COMPLETE));
@@ -445,7 +443,9 @@ static boolean done(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entri
   }
 
   static RolloutRecord rollout(Node node, String nodeWright) {
-    return RolloutRecords.read(Absent.map(node.getMetadata().getAnnotations()).getOrDefault(Keys.rollout(nodeWright), "{}"));
+    return RolloutRecords.read(
+        Absent.map(node.getMetadata().getAnnotations())
+            .getOrDefault(Keys.rollout(nodeWright), "{}"));
   }
 
   /// The boot ID of a node; empty when it is none or tells none.

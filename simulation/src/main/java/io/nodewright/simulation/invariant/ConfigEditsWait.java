@@ -1,22 +1,26 @@
 package io.nodewright.simulation.invariant;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.nodewright.api.job.ConfigMapViews;
+import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.Absent;
 import io.nodewright.engine.lifecycle.ConfigChecksum;
-import io.nodewright.engine.snapshot.ConfigMapView;
-import io.nodewright.api.job.ConfigMapViews;
-import io.nodewright.simulation.invariant.Findings;
-import java.util.List;
-import io.nodewright.engine.snapshot.NodeWrightView;
-import java.util.Optional;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.StageState;
-import java.util.stream.Stream;
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// LX11: a ConfigMap's data is not replaced while its NodeWright is paused or disabled, while the
 /// package is being uninstalled, or while nodes are still rolling out the data without a failure.
 final class ConfigEditsWait implements Invariant {
+
+  private Instant selectorChanged = Instant.MIN;
 
   @Override
   public String id() {
@@ -25,6 +29,11 @@ final class ConfigEditsWait implements Invariant {
 
   @Override
   public void changed(Moment moment, Change<?> change, Findings findings) {
+    if (change.before() instanceof NodeWright old
+        && change.after() instanceof NodeWright now
+        && !Objects.equals(old.getSpec().nodeSelectors(), now.getSpec().nodeSelectors())) {
+      selectorChanged = moment.at();
+    }
     if (!Moment.byOperator(change)
         || !(change.before() instanceof ConfigMap before)
         || !(change.after() instanceof ConfigMap after)
@@ -33,30 +42,37 @@ final class ConfigEditsWait implements Invariant {
     }
     ConfigMapView map = ConfigMapViews.ofPackage(before).orElse(null);
     NodeWrightView view = map == null ? null : moment.state().nodeWrights().get(map.nodeWright());
-    if (map == null || view == null || !moment.knewLatest("NodeWright", view.name())) {
+    if (map == null || view == null) {
       return;
     }
     findings.checked(id());
-    hold(moment, view, map).ifPresent(why -> findings.violated(id(), moment.at(), change.name() + " is replaced, though " + why));
+    hold(moment, view, map)
+        .ifPresent(
+            why ->
+                findings.violated(
+                    id(), moment.at(), change.name() + " is replaced, though " + why));
   }
 
-  private static Optional<String> hold(Moment moment, NodeWrightView view, ConfigMapView map) {
+  private Optional<String> hold(Moment moment, NodeWrightView view, ConfigMapView map) {
     if (moment.known(Fact.paused(view.name())) || moment.known(Fact.disabled(view.name()))) {
       return Optional.of("the NodeWright is paused or disabled");
     }
-    if (moment.mayBeUnknown(moment.state().lastTouched("Node"))) {
+    if (moment.mayBeUnknown(moment.state().lastTouched("Node"))
+        || moment.mayBeUnknown(selectorChanged)) {
       return Optional.empty();
     }
     ConfigChecksum delivered = ConfigChecksum.of(map.data(), List.of());
     List<PackageRecord> records =
         moment.state().selected(view).stream()
-            .flatMap(node -> Stream.ofNullable(moment.state().entries(node, view.name()).get(map.ref())))
+            .flatMap(
+                node -> Stream.ofNullable(moment.state().entries(node, view.name()).get(map.ref())))
             .filter(entry -> entry.inUninstallCycle() || delivered.matches(entry.configDigest()))
             .toList();
     boolean failing = records.stream().anyMatch(entry -> entry.state() == StageState.ERRORING);
     return records.stream()
         .filter(entry -> entry.inUninstallCycle() || (!failing && entry.state().open()))
         .findFirst()
-        .map(entry -> "a node is at (%s, %s)".formatted(entry.stage().word(), entry.state().word()));
+        .map(
+            entry -> "a node is at (%s, %s)".formatted(entry.stage().word(), entry.state().word()));
   }
 }

@@ -142,8 +142,6 @@ public final class Convergence {
     return Optional.empty();
   }
 
-
-
   /// What the record says is done must be on the disk: that version, with that config.
   private Optional<String> missingOnHost(NodeWrightView nodeWright, Node node) {
     String nodeName = node.getMetadata().getName();

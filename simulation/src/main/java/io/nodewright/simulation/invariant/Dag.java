@@ -31,7 +31,7 @@ final class Dag implements Invariant {
         boolean doneByThis =
             needed != null
                 && change.after() instanceof Node after
-                && ClusterState.done( needed, moment.state().entries(after, entry.nodeWright()));
+                && ClusterState.done(needed, moment.state().entries(after, entry.nodeWright()));
         if (!doneByThis
             && moment.known(Fact.notDone(entry.nodeWright(), dependency, entry.nodeName()))
             && moment.knewLatest("NodeWright", entry.nodeWright())

@@ -71,7 +71,10 @@ final class DecidedOn implements Invariant {
     Set<String> keys = new HashSet<>(old.keySet());
     keys.addAll(now.keySet());
     for (String key : keys) {
-      if (Objects.equals(old.get(key), now.get(key)) || !key.startsWith(Keys.PREFIX)) {
+      // The simulator does not see when the slot allocator decides to write `unverified`.
+      if (Objects.equals(old.get(key), now.get(key))
+          || !key.startsWith(Keys.PREFIX)
+          || key.equals(Keys.UNVERIFIED)) {
         continue;
       }
       String name = identity + " " + key;

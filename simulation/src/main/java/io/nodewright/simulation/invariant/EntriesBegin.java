@@ -1,9 +1,9 @@
 package io.nodewright.simulation.invariant;
 
-import io.nodewright.api.value.Absent;
 import io.nodewright.api.Keys;
-import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.api.node.NodeStates;
+import io.nodewright.api.value.Absent;
+import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
@@ -37,9 +37,11 @@ final class EntriesBegin implements Invariant {
     }
   }
 
-/// The node was reset, or the version was being replaced by one that is now uninstalled.
+  /// The node was reset, or the version was being replaced by one that is now uninstalled.
   private static boolean remembered(Moment moment, EntryChange entry) {
-    String managed = Absent.map(entry.node().getMetadata().getAnnotations()).getOrDefault(Keys.managed(entry.nodeWright()), "{}");
+    String managed =
+        Absent.map(entry.node().getMetadata().getAnnotations())
+            .getOrDefault(Keys.managed(entry.nodeWright()), "{}");
     return NodeState.entriesOf(NodeStates.read(managed)).containsKey(entry.ref())
         || moment.state().entries(entry.node(), entry.nodeWright()).values().stream()
             .filter(other -> other.ref().name().equals(entry.ref().name()))

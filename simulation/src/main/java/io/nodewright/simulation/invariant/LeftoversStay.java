@@ -1,8 +1,8 @@
 package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -33,7 +33,10 @@ final class LeftoversStay implements Invariant {
           || !moment.knewLatest("NodeWright", entry.nodeWright())) {
         continue;
       }
-      findings.checked(id()); if (!removedByUninstall(moment.state(), entry) && !superseded(moment.state(), change, entry) && !recordsItsJob(entry)
+      findings.checked(id());
+      if (!removedByUninstall(moment.state(), entry)
+          && !superseded(moment.state(), change, entry)
+          && !recordsItsJob(entry)
           && !(reapplyOnReboot && removedByReboot(nodeWright, entry))) {
         findings.violated(id(), moment.at(), entry + ": it is a leftover");
       }
@@ -46,21 +49,27 @@ final class LeftoversStay implements Invariant {
     return entry.removed() && !handled.equals(ClusterState.bootId(entry.node()));
   }
 
-private static boolean leftover(NodeWrightView nodeWright, EntryChange entry) {
+  private static boolean leftover(NodeWrightView nodeWright, EntryChange entry) {
     var spec = nodeWright.spec().packages().get(entry.ref().name());
     return spec == null || !(spec.ref().equals(entry.ref()) || uninstalls(nodeWright, spec, entry));
   }
 
   /// An uninstall removes whichever version is installed.
-  private static boolean uninstalls(NodeWrightView nodeWright, PackageSpec spec, EntryChange entry) {
-    return ClusterState.uninstallRequested(nodeWright, spec) || entry.before().getFirst().inUninstallCycle();
+  private static boolean uninstalls(
+      NodeWrightView nodeWright, PackageSpec spec, EntryChange entry) {
+    return ClusterState.uninstallRequested(nodeWright, spec)
+        || entry.before().getFirst().inUninstallCycle();
   }
 
-private static boolean superseded(ClusterState state, Change<?> change, EntryChange entry) {
+  private static boolean superseded(ClusterState state, Change<?> change, EntryChange entry) {
     return entry.removed()
         && change.after() instanceof Node after
         && state.entries(after, entry.nodeWright()).values().stream()
-            .anyMatch(other -> other.ref().name().equals(entry.ref().name()) && other.sequence() > entry.before().getFirst().sequence());
+            .anyMatch(
+                other ->
+                    other.ref().name().equals(entry.ref().name())
+                        && (other.sequence() > entry.before().getFirst().sequence()
+                            || other.at(Stage.UPGRADE, StageState.COMPLETE)));
   }
 
   private static boolean removedByUninstall(ClusterState state, EntryChange entry) {

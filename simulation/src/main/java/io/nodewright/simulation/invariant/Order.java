@@ -107,8 +107,11 @@ final class Order implements Invariant {
     if (other.disabled()) {
       return Optional.empty();
     }
+    // A held config edit waits for other nodes, as a barrier does.
+    boolean passesEdits = passesBarriers(moment, node) && !other.deleting();
     return waitsFor(moment, other, subject, node)
         .filter(name -> moment.known(Fact.holdsBack(other.name(), name)))
+        .filter(name -> !passesEdits || moment.known(Fact.incomplete(other.name(), name)))
         .findFirst()
         .map(name -> other.name() + " is not complete on " + name);
   }

@@ -1,20 +1,18 @@
 package io.nodewright.simulation.invariant;
 
-import io.nodewright.simulation.invariant.ClusterState;
-import io.nodewright.simulation.invariant.Findings;
-import java.util.HashMap;
-import java.time.Instant;
-import io.nodewright.engine.lifecycle.JobKey;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.SortedMap;
-import io.nodewright.simulation.node.Host.Installation;
-import io.nodewright.engine.snapshot.NodeOrder;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.simulation.node.Host.Installation;
 import io.nodewright.simulation.operator.Writer;
 import io.nodewright.simulation.server.Change;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /// A node keeps its `SKYHOOK_NODE_ORDER` for a whole rollout, no other node has the same, and its
 /// Jobs get that number. [FirstNode] checks who gets 0.
@@ -39,23 +37,34 @@ final class OrdersStay implements Invariant {
       moment.createdJob(change).ifPresent(job -> checkJob(moment, job.key(), created, findings));
     }
     Optional<String> nodeWright = Writer.nodeWright(change.who());
-    if (nodeWright.isEmpty() || !(change.before() instanceof Node before) || !(change.after() instanceof Node after)) {
+    if (nodeWright.isEmpty()
+        || !(change.before() instanceof Node before)
+        || !(change.after() instanceof Node after)) {
       return;
     }
     SortedMap<String, NodeOrder> old = ClusterState.rollout(before, nodeWright.get()).orders();
-    ClusterState.rollout(after, nodeWright.get()).orders().forEach((name, order) -> {
-      if (!order.equals(old.get(name))) {
-        Place place = new Place(new Installation(nodeWright.get(), name), order);
-        Holder holder = new Holder(change.name(), Writer.process(change.who()), moment.at());
-        checkAssignment(moment, place, holder, old.get(name), findings);
-      }
-    });
+    ClusterState.rollout(after, nodeWright.get())
+        .orders()
+        .forEach(
+            (name, order) -> {
+              if (!order.equals(old.get(name))) {
+                Place place = new Place(new Installation(nodeWright.get(), name), order);
+                Holder holder =
+                    new Holder(change.name(), Writer.process(change.who()), moment.at());
+                checkAssignment(moment, place, holder, old.get(name), findings);
+              }
+            });
   }
 
-  private void checkAssignment(Moment moment, Place place, Holder holder, @Nullable NodeOrder old, Findings findings) {
+  private void checkAssignment(
+      Moment moment, Place place, Holder holder, @Nullable NodeOrder old, Findings findings) {
     findings.checked(id());
-    if (old != null && old.assigned() && old.rollout() == place.order().rollout() && old.version().equals(place.order().version())) {
-      findings.violated(id(), moment.at(), "%s gets %s, though it had %s".formatted(holder.node(), place, old));
+    if (old != null
+        && old.assigned()
+        && old.rollout() == place.order().rollout()
+        && old.version().equals(place.order().version())) {
+      findings.violated(
+          id(), moment.at(), "%s gets %s, though it had %s".formatted(holder.node(), place, old));
     }
     Holder other = holders.put(place, holder);
     // A new leader's cache may lack the last writes of the leader before it.
@@ -63,23 +72,35 @@ final class OrdersStay implements Invariant {
         && !other.node().equals(holder.node())
         && place.order().equals(stored(moment, other.node(), place.installation()))
         && (other.process().equals(holder.process()) || !moment.mayBeUnknown(other.at()))) {
-      findings.violated(id(), moment.at(), "%s gets %s, which %s has".formatted(holder.node(), place, other.node()));
+      findings.violated(
+          id(),
+          moment.at(),
+          "%s gets %s, which %s has".formatted(holder.node(), place, other.node()));
     }
   }
 
   private void checkJob(Moment moment, JobKey key, Job job, Findings findings) {
-    if (key.stage().inUninstallLane() || key.stage().isInterrupt() || !moment.knewLatest("Node", key.node()) || !moment.state().nodes().containsKey(key.node())) {
+    if (key.stage().inUninstallLane()
+        || key.stage().isInterrupt()
+        || !moment.knewLatest("Node", key.node())
+        || !moment.state().nodes().containsKey(key.node())) {
       return;
     }
     findings.checked(id());
-    NodeOrder order = stored(moment, key.node(), new Installation(key.nodeWright(), key.ref().name()));
+    NodeOrder order =
+        stored(moment, key.node(), new Installation(key.nodeWright(), key.ref().name()));
     if (order == null || order.number() != FirstNode.order(job)) {
-      findings.violated(id(), moment.at(), "%s gets order %d, but its node records %s".formatted(key, FirstNode.order(job), order));
+      findings.violated(
+          id(),
+          moment.at(),
+          "%s gets order %d, but its node records %s".formatted(key, FirstNode.order(job), order));
     }
   }
 
   private static @Nullable NodeOrder stored(Moment moment, String name, Installation of) {
     Node node = moment.state().nodes().get(name);
-    return node == null ? null : ClusterState.rollout(node, of.nodeWright()).orders().get(of.packageName());
+    return node == null
+        ? null
+        : ClusterState.rollout(node, of.nodeWright()).orders().get(of.packageName());
   }
 }

@@ -70,7 +70,8 @@ final class OthersKeys implements Invariant {
   /// Keys that belong to the node and to no NodeWright.
   private static boolean shared(String key) {
     return key.equals(Keys.RUNTIME_REQUIRED_CORDON)
-        || key.equals(Keys.OWN_TAINT) || key.equals(Keys.UNVERIFIED)
+        || key.equals(Keys.OWN_TAINT)
+        || key.equals(Keys.UNVERIFIED)
         || key.equals(Keys.SCALE_DOWN_GUARDS)
         || ScaleDownGuards.KEYS.contains(key)
         || key.equals(Keys.autoTaint(Gates.CONFIGURED.getKey()));

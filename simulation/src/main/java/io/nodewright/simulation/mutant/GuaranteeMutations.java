@@ -6,7 +6,6 @@ import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.PublishedStatus;
-import io.nodewright.engine.status.Status;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,7 +38,7 @@ final class GuaranteeMutations {
     return Mutations.with(seen, nodes, seen.nodeWrights());
   }
 
-  /// `Ready` follows the nodes' records alone.
+  /// `Ready` does not wait for config edits.
   static Decision readyByRecords(Decision decision) {
     return Mutations.with(
         decision,
@@ -51,8 +50,7 @@ final class GuaranteeMutations {
 
   private static Action ready(Action.WriteStatus write) {
     PublishedStatus status = write.status();
-    if (status.nodeStatus().isEmpty()
-        || !status.nodeStatus().values().stream().allMatch(Status.COMPLETE::equals)) {
+    if (status.configUpdates().isEmpty()) {
       return write;
     }
     List<Condition> conditions =
@@ -70,7 +68,7 @@ final class GuaranteeMutations {
             .toList();
     return new Action.WriteStatus(
         write.seen(),
-        RolloutMutations.copy(status, status.nodeOrder(), status.compartments(), conditions),
+        RolloutMutations.copy(status, status.compartments(), conditions),
         write.urgent());
   }
 }

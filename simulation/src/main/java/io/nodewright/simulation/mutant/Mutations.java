@@ -25,17 +25,19 @@ final class Mutations {
 
   private final DrainMutations drains;
   private final RolloutMutations rollouts;
+  private final RecordMutations records;
   private final Safeguards safeguards;
 
   Mutations(Safeguards safeguards) {
     this.safeguards = safeguards;
     this.drains = new DrainMutations(safeguards);
     this.rollouts = new RolloutMutations(safeguards);
+    this.records = new RecordMutations(safeguards);
   }
 
   Decision decide(
       FleetSnapshot all, String nodeWright, Instant now, PlanMemory memory, int maxStarts) {
-    FleetSnapshot seen = rollouts.seen(drains.seen(all), nodeWright);
+    FleetSnapshot seen = records.seen(rollouts.seen(drains.seen(all), nodeWright), nodeWright);
     if (!safeguards.on(Safeguard.SLOT_KEPT)) {
       seen = GuaranteeMutations.freeingSlots(seen);
     }

@@ -1,5 +1,6 @@
 package io.nodewright.simulation.mutant;
 
+import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.ordering.Sequencing;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Budget;
@@ -10,7 +11,6 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.PublishedStatus.CompartmentStatus;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,10 +38,7 @@ final class RolloutMutations {
     if (!others) {
       return with(spoilt, name -> !name.equals(subject), this::ofOther);
     }
-    boolean batches =
-        safeguards.on(Safeguard.PINNED_ORDER)
-            && safeguards.on(Safeguard.STOPS)
-            && safeguards.on(Safeguard.BATCH_SIZE);
+    boolean batches = safeguards.on(Safeguard.STOPS) && safeguards.on(Safeguard.BATCH_SIZE);
     return batches ? spoilt : with(spoilt, subject::equals, this::ofSubject);
   }
 
@@ -88,28 +85,20 @@ final class RolloutMutations {
                 view.spec().budget(),
                 view.spec().deploymentPolicy(),
                 view.spec().sequencing(),
-                false)
+                false,
+                view.spec().packages())
             : copy(
                 view.spec(),
                 view.spec().budget(),
                 view.spec().deploymentPolicy(),
                 Sequencing.NODE,
-                view.spec().runtimeRequired());
+                view.spec().runtimeRequired(),
+                view.spec().packages());
     return copy(view, view.disabled(), spec, view.status());
   }
 
   private NodeWrightView ofSubject(NodeWrightView view) {
-    if (!safeguards.on(Safeguard.PINNED_ORDER)) {
-      return copy(
-          view,
-          view.disabled(),
-          view.spec(),
-          copy(
-              view.status(),
-              Collections.emptySortedMap(),
-              view.status().compartments(),
-              view.status().conditions()));
-    }
+
     if (!safeguards.on(Safeguard.STOPS)) {
       SortedMap<String, CompartmentStatus> goingOn = new TreeMap<>();
       view.status().compartments().forEach((name, each) -> goingOn.put(name, goingOn(each)));
@@ -117,7 +106,7 @@ final class RolloutMutations {
           view,
           view.disabled(),
           view.spec(),
-          copy(view.status(), view.status().nodeOrder(), goingOn, view.status().conditions()));
+          copy(view.status(), goingOn, view.status().conditions()));
     }
     return copy(view, view.disabled(), allAtOnce(view.spec()), view.status());
   }
@@ -142,11 +131,17 @@ final class RolloutMutations {
   }
 
   private static NodeWrightSpec allAtOnce(NodeWrightSpec spec) {
-    return copy(spec, new Budget.Unset(), "", spec.sequencing(), spec.runtimeRequired());
+    return copy(
+        spec, new Budget.Unset(), "", spec.sequencing(), spec.runtimeRequired(), spec.packages());
   }
 
-  private static NodeWrightSpec copy(
-      NodeWrightSpec spec, Budget budget, String policy, Sequencing sequencing, boolean required) {
+  static NodeWrightSpec copy(
+      NodeWrightSpec spec,
+      Budget budget,
+      String policy,
+      Sequencing sequencing,
+      boolean required,
+      SortedMap<String, PackageSpec> packages) {
     return new NodeWrightSpec(
         spec.nodeSelector(),
         budget,
@@ -161,7 +156,7 @@ final class RolloutMutations {
         required,
         spec.autoTaintNewNodes(),
         spec.cordonAfter(),
-        spec.packages());
+        packages);
   }
 
   static NodeWrightView copy(
@@ -186,7 +181,6 @@ final class RolloutMutations {
 
   static PublishedStatus copy(
       PublishedStatus status,
-      SortedMap<String, Integer> order,
       SortedMap<String, CompartmentStatus> compartments,
       List<Condition> conditions) {
     return new PublishedStatus(
@@ -201,7 +195,7 @@ final class RolloutMutations {
         conditions,
         status.nodePriority(),
         status.nodeOrderOffset(),
-        order,
+        status.nodeOrder(),
         status.nodeBootIds(),
         status.configUpdates(),
         compartments);

@@ -45,7 +45,7 @@ public enum Safeguard {
   BUSY_NODES("busy-nodes"),
   /// A process whose lease ran out writes nothing.
   FENCE("fence"),
-  /// The data of a ConfigMap is replaced only when the nodes were seen sent back to config.
+  /// A config edit waits until the nodes have finished the previous one.
   CONFIG_GATE("config-gate"),
   /// The finalizer goes only after the nodes were let go.
   FINALIZER_LAST("finalizer-last"),
@@ -65,8 +65,14 @@ public enum Safeguard {
   GATE_OF_ALL("gate-of-all"),
   /// A new node is gated before anything else is written on it.
   GATED_FIRST("gated-first"),
-  /// The order of a node is pinned when it is picked.
+  /// A node's order is stored on the Node.
   PINNED_ORDER("pinned-order"),
+  /// A node gets its order when its work starts, not when it joins a batch.
+  ORDER_AT_START("order-at-start"),
+  /// The interrupts that a config edit requires are recorded on the Node, not only in the status.
+  OWED_ON_NODE("owed-on-node"),
+  /// An edit that no node has begun does not hold the next one.
+  EDITS_WITHDRAWN("edits-withdrawn"),
   /// A stopped compartment is remembered as stopped.
   STOPS("stops"),
   /// A batch is no larger than its policy says.

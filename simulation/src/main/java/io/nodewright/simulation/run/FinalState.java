@@ -18,8 +18,8 @@ import java.util.TreeMap;
 /// What counts of a world in its end: records without their restarts, statuses, config, hosts. Two
 /// runs that came to the same have equal ones. `rebooted_<nw>` does not count: it tells whether a
 /// reset found a reboot recorded already or not yet. Nor does the mark of a cordon that is to stay:
-/// it tells whether people uncordoned the node before or after that. `rollout_<nw>` depends on which
-/// node happened to start first.
+/// it tells whether people uncordoned the node before or after that. `rollout_<nw>` depends on
+/// which node happened to start first.
 ///
 /// @param facts by what they are about
 public record FinalState(SortedMap<String, String> facts) {
@@ -36,7 +36,8 @@ public record FinalState(SortedMap<String, String> facts) {
       for (Map.Entry<String, String> annotation :
           Absent.map(node.getMetadata().getAnnotations()).entrySet()) {
         if (annotation.getKey().startsWith(Keys.PREFIX)
-            && !annotation.getKey().startsWith(Keys.rebooted("")) && !annotation.getKey().startsWith(Keys.rollout(""))
+            && !annotation.getKey().startsWith(Keys.rebooted(""))
+            && !annotation.getKey().startsWith(Keys.rollout(""))
             && !annotation.getKey().equals(Keys.RUNTIME_REQUIRED_CORDON)) {
           facts.put("node %s %s".formatted(name, annotation.getKey()), record(annotation));
         }
@@ -70,7 +71,8 @@ public record FinalState(SortedMap<String, String> facts) {
   }
 
   private static String record(Map.Entry<String, String> annotation) {
-    return (annotation.getKey().startsWith(Keys.nodeState("")) || annotation.getKey().startsWith(Keys.managed("")))
+    return (annotation.getKey().startsWith(Keys.nodeState(""))
+                || annotation.getKey().startsWith(Keys.managed("")))
             && NodeStates.read(annotation.getValue()) instanceof NodeState.Known(var entries)
         ? entries.values().stream()
             .map(entry -> entry.ref() + " " + entry.stage() + " " + entry.state())

@@ -1,26 +1,24 @@
 package io.nodewright.simulation.user;
 
-import io.nodewright.engine.lifecycle.CurrentRecords;
-import io.nodewright.engine.lifecycle.PackageProgress;
-import io.nodewright.engine.snapshot.RolloutRecord;
-import io.nodewright.engine.snapshot.NodeOrder;
-import io.nodewright.api.node.RolloutRecords;
-import java.util.function.UnaryOperator;
-import java.util.function.Predicate;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
+import io.nodewright.api.node.RolloutRecords;
 import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.value.Absent;
+import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Kind;
@@ -33,13 +31,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// The plugin's commands that edit Nodes, with the same writes as `io.nodewright.cli.edit`. Users
 /// never pass `--abandon-uninstall` or run `update-state`: those are deliberate overrides, after
 /// which no invariant could judge the host. Each method returns false if the plugin would refuse.
 final class RecordCommands {
-
-  private static final UnaryOperator<RolloutRecord> KEEP_ORDER = rollout -> rollout.withOrderKept(true);
 
   private final ApiClient client;
 
@@ -57,7 +55,7 @@ final class RecordCommands {
       return false;
     }
     if (rerun.stage().isEmpty()) {
-      return removeEntries(node.get(), rerun.nodeWright(), rerun.name(), KEEP_ORDER);
+      return removeEntries(node.get(), rerun.nodeWright(), rerun.name(), RecordCommands::keepOrder);
     }
     PackageSpec spec = view.get().spec().packages().get(rerun.name());
     SortedMap<PackageRef, PackageRecord> entries =
@@ -72,8 +70,11 @@ final class RecordCommands {
     return true;
   }
 
-private static boolean skips(
-      SortedMap<PackageRef, PackageRecord> entries, PackageRecord entry, PackageSpec spec, Stage stage) {
+  private static boolean skips(
+      SortedMap<PackageRef, PackageRecord> entries,
+      PackageRecord entry,
+      PackageSpec spec,
+      Stage stage) {
     return !CurrentRecords.of(entries, Map.of(spec.name(), spec)).containsKey(spec.ref())
         || stage.after(due(entry, spec));
   }
@@ -91,7 +92,10 @@ private static boolean skips(
   }
 
   private static PackageRecord again(PackageRecord entry, PackageSpec spec, Stage stage) {
-    return entry.movedTo(stage, spec).withInterruptPending(spec.interrupt() instanceof Interrupt.Of && stage != Stage.POST_INTERRUPT);
+    return entry
+        .movedTo(stage, spec)
+        .withInterruptPending(
+            spec.interrupt() instanceof Interrupt.Of && stage != Stage.POST_INTERRUPT);
   }
 
   /// `reset --package`.
@@ -101,7 +105,7 @@ private static boolean skips(
       return false;
     }
     UnaryOperator<RolloutRecord> order = restartOrder(nodes, nodeWright, name::equals);
- boolean removed = false;
+    boolean removed = false;
     for (Node node : nodes) {
       removed |= removeEntries(node, nodeWright, name, order);
     }
@@ -119,8 +123,15 @@ private static boolean skips(
     }
     Optional<NodeWrightView> view = nodeWright(nodeWright);
     UnaryOperator<RolloutRecord> order =
-        onNode.isEmpty() ? restartOrder(nodes, nodeWright, _ -> true) : KEEP_ORDER;
-    List<String> keys = List.of(Keys.nodeState(nodeWright), Keys.status(nodeWright), Keys.drainStart(nodeWright), Keys.drainBlocked(nodeWright), Keys.rebooted(nodeWright), Keys.version(nodeWright));
+        onNode.isEmpty() ? restartOrder(nodes, nodeWright, _ -> true) : RecordCommands::keepOrder;
+    List<String> keys =
+        List.of(
+            Keys.nodeState(nodeWright),
+            Keys.status(nodeWright),
+            Keys.drainStart(nodeWright),
+            Keys.drainBlocked(nodeWright),
+            Keys.rebooted(nodeWright),
+            Keys.version(nodeWright));
     for (Node node : nodes) {
       edit(
           node,
@@ -142,10 +153,17 @@ private static boolean skips(
     return true;
   }
 
-  private static UnaryOperator<RolloutRecord> restartOrder(List<Node> nodes, String nodeWright, Predicate<String> packages) {
+  private static RolloutRecord keepOrder(RolloutRecord rollout) {
+    return rollout.withOrderKept(true);
+  }
+
+  private static UnaryOperator<RolloutRecord> restartOrder(
+      List<Node> nodes, String nodeWright, Predicate<String> packages) {
     SortedMap<String, Integer> latest = new TreeMap<>();
     for (Node node : nodes) {
-      rollout(Absent.map(node.getMetadata().getAnnotations()), nodeWright).orders().forEach((name, order) -> latest.merge(name, order.rollout(), Math::max));
+      rollout(Absent.map(node.getMetadata().getAnnotations()), nodeWright)
+          .orders()
+          .forEach((name, order) -> latest.merge(name, order.rollout(), Math::max));
     }
     latest.keySet().removeIf(packages.negate());
     return stored -> {
@@ -157,7 +175,8 @@ private static boolean skips(
     };
   }
 
-  private static void editRollout(Map<String, String> annotations, String nodeWright, UnaryOperator<RolloutRecord> change) {
+  private static void editRollout(
+      Map<String, String> annotations, String nodeWright, UnaryOperator<RolloutRecord> change) {
     RolloutRecord stored = rollout(annotations, nodeWright);
     RolloutRecord changed = change.apply(stored);
     if (!changed.equals(stored)) {
@@ -169,9 +188,10 @@ private static boolean skips(
     return RolloutRecords.read(annotations.getOrDefault(Keys.rollout(nodeWright), "{}"));
   }
 
-private static boolean releaseCordon(Map<String, String> annotations, String nodeWright) {
+  private static boolean releaseCordon(Map<String, String> annotations, String nodeWright) {
     boolean released = annotations.remove(Keys.cordon(nodeWright)) != null;
-    if (released && annotations.keySet().stream().noneMatch(key -> key.startsWith(Keys.cordon("")))) {
+    if (released
+        && annotations.keySet().stream().noneMatch(key -> key.startsWith(Keys.cordon("")))) {
       ScaleDownGuards.read(annotations).added().forEach(annotations::remove);
       annotations.remove(Keys.SCALE_DOWN_GUARDS);
     }
@@ -190,7 +210,8 @@ private static boolean releaseCordon(Map<String, String> annotations, String nod
         .anyMatch(PackageRecord::inUninstallCycle);
   }
 
-  private boolean removeEntries(Node node, String nodeWright, String name, UnaryOperator<RolloutRecord> order) {
+  private boolean removeEntries(
+      Node node, String nodeWright, String name, UnaryOperator<RolloutRecord> order) {
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(entries(node, nodeWright));
     boolean removed = entries.keySet().removeIf(ref -> ref.name().equals(name));
     if (removed) {
@@ -199,7 +220,15 @@ private static boolean releaseCordon(Map<String, String> annotations, String nod
     return removed;
   }
 
-  private void store(Node node, String nodeWright, SortedMap<PackageRef, PackageRecord> entries, UnaryOperator<RolloutRecord> order) { edit( node, (annotations, _) -> { editRollout(annotations, nodeWright, order);
+  private void store(
+      Node node,
+      String nodeWright,
+      SortedMap<PackageRef, PackageRecord> entries,
+      UnaryOperator<RolloutRecord> order) {
+    edit(
+        node,
+        (annotations, _) -> {
+          editRollout(annotations, nodeWright, order);
           if (entries.isEmpty()) {
             annotations.remove(Keys.nodeState(nodeWright));
           } else {

@@ -64,6 +64,9 @@ class MutantsTest {
       SLOT_VERSION,              V-unavailable, TWO_LEADERS_WANT_THE_LAST_SLOT,
       TOPOLOGY,                  V-topology,   CLOCKS_GO_FORWARD,
       STALE_MARKERS,             V-running,    ROLLBACK_AFTER_AN_UPGRADE,
+      ORDER_AT_START,            V-first,      FIRST_NODE_IS_HELD_BY_A_POLICY,
+      OWED_ON_NODE,              V-running,    STATUS_LOST_WHILE_A_REBOOT_IS_OWED,
+      EDITS_WITHDRAWN,           V-revert,     EDIT_REVERTED_BEFORE_IT_BEGAN,
       WINDOWS,                   V-window,     CLOCKS_GO_BACK,
       """;
 

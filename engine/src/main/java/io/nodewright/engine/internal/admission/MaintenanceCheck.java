@@ -6,6 +6,8 @@ import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.RolloutNode;
@@ -22,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /// Holds a disruption until every MaintenancePolicy that selects the node has stored a slot for it.
 ///
@@ -188,13 +189,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
     ReconcileContext context = node.context();
     FleetSnapshot seen = context.seen();
     return node.node().unschedulable()
-        && seen.maintenancePolicies().values().stream()
-            .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
-            .anyMatch(
-                slot ->
-                    node.record().cordons()
-                        || (slot.phase() == Phase.WORKING
-                            && slot.nodeWright().equals(context.name())))
+        && seen.maintenancePolicies().values().stream().anyMatch(policy -> usesBudget(node, policy))
         && seen.nodeWrights().values().stream()
             .filter(other -> other.place().compareTo(context.view().place()) < 0)
             .filter(other -> other.spec().nodeSelector().matches(node.node().labels()))
@@ -202,6 +197,17 @@ public final class MaintenanceCheck implements AdmissionCheck {
                 other ->
                     new NodeContext(new ReconcileContext(seen, other, context.now()), node.node()))
             .allMatch(MaintenanceCheck::finishedHere);
+  }
+
+  /// A cordoned node is unavailable even without a slot, as one with the runtime-required taint is.
+  private static boolean usesBudget(NodeContext node, MaintenancePolicyView policy) {
+    MaintenanceSlot slot = policy.status().slots().get(node.name());
+    if (node.record().cordons()) {
+      return slot != null || policy.spec().nodeSelector().matches(node.node().labels());
+    }
+    return slot != null
+        && slot.phase() == Phase.WORKING
+        && slot.nodeWright().equals(node.context().name());
   }
 
   private static boolean finishedHere(NodeContext earlier) {

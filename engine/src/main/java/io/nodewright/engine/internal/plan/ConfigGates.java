@@ -112,7 +112,7 @@ public final class ConfigGates {
   /// Why the package's edit is held; empty if it is not.
   public Optional<String> held(PackageSpec spec) {
     return steps.get(spec.name()) instanceof ConfigStep.Held held
-        ? Optional.of(verdict(spec, held).message())
+        ? Optional.of(verdict(context.packages().getOrDefault(spec.name(), spec), held).message())
         : Optional.empty();
   }
 

@@ -1,0 +1,169 @@
+package io.nodewright.simulation.mutant;
+
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.engine.snapshot.FirstNode;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.Parsed;
+import io.nodewright.engine.snapshot.RolloutRecord;
+import io.nodewright.engine.status.Status;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/// Mutants that decide from the status or the ConfigMap where the engine reads the Node.
+final class RecordMutations {
+
+  private final Safeguards safeguards;
+
+  RecordMutations(Safeguards safeguards) {
+    this.safeguards = safeguards;
+  }
+
+  FleetSnapshot seen(FleetSnapshot seen, String subject) {
+    NodeWrightView view = seen.nodeWrights().get(subject);
+    if (view == null) {
+      return seen;
+    }
+    if (!safeguards.on(Safeguard.PINNED_ORDER)) {
+      return withRecords(seen, subject, RecordMutations::withoutOrders);
+    }
+    if (!safeguards.on(Safeguard.OWED_ON_NODE) && !view.status().present()) {
+      return withRecords(seen, subject, RecordMutations::withoutChangedKeys);
+    }
+    if (!safeguards.on(Safeguard.ORDER_AT_START)) {
+      return spendingZero(seen);
+    }
+    return safeguards.on(Safeguard.EDITS_WITHDRAWN) ? seen : holdingEdits(seen, view);
+  }
+
+  /// 0 has gone to a node that joined the first batch and never starts.
+  private static FleetSnapshot spendingZero(FleetSnapshot seen) {
+    FirstNode claim = new FirstNode(1, "absent", "", Instant.EPOCH, true);
+    var maps = new TreeMap<>(seen.configMaps());
+    maps.replaceAll(
+        (_, map) ->
+            new ConfigMapView(
+                map.nodeWright(),
+                map.ref(),
+                map.name(),
+                map.uid(),
+                map.resourceVersion(),
+                map.ownerUid(),
+                map.deleting(),
+                map.gateOpen(),
+                map.data(),
+                claim));
+    return new FleetSnapshot(
+        seen.settings(),
+        seen.nodes(),
+        seen.nodeWrights(),
+        seen.policies(),
+        seen.jobs(),
+        maps,
+        seen.metadata(),
+        seen.refusals(),
+        seen.busyNodes(),
+        seen.pods(),
+        seen.told(),
+        seen.maintenancePolicies());
+  }
+
+  /// The spec keeps the ConfigMap's data for as long as the status shows an incomplete node.
+  private static FleetSnapshot holdingEdits(FleetSnapshot seen, NodeWrightView view) {
+    if (view.status().status() == Status.COMPLETE) {
+      return seen;
+    }
+    NodeWrightSpec spec = view.spec();
+    SortedMap<String, PackageSpec> packages = new TreeMap<>(spec.packages());
+    for (ConfigMapView map : seen.configMaps().values()) {
+      if (map.nodeWright().equals(view.name())) {
+        packages.computeIfPresent(
+            map.ref().name(),
+            (_, each) -> each.ref().equals(map.ref()) ? each.withConfigMap(map.data()) : each);
+      }
+    }
+    NodeWrightSpec held =
+        RolloutMutations.copy(
+            spec,
+            spec.budget(),
+            spec.deploymentPolicy(),
+            spec.sequencing(),
+            spec.runtimeRequired(),
+            packages);
+    SortedMap<String, NodeWrightView> views = new TreeMap<>(seen.nodeWrights());
+    views.put(view.name(), RolloutMutations.copy(view, view.disabled(), held, view.status()));
+    return Mutations.with(seen, seen.nodes(), views);
+  }
+
+  private static NodeRecord withoutOrders(NodeRecord record) {
+    return copy(record, record.state(), record.managed().value(), RolloutRecord.NONE);
+  }
+
+  private static NodeRecord withoutChangedKeys(NodeRecord record) {
+    return copy(
+        record,
+        withoutChangedKeys(record.state()),
+        withoutChangedKeys(record.managed().value()),
+        record.rollout().value());
+  }
+
+  private static NodeState withoutChangedKeys(NodeState state) {
+    SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(NodeState.entriesOf(state));
+    entries.replaceAll(
+        (_, entry) ->
+            entry.withConfigDigest("").withPending(entry.pending().withChangedKeys(List.of())));
+    return state instanceof NodeState.Known ? new NodeState.Known(entries) : state;
+  }
+
+  private static NodeRecord copy(
+      NodeRecord record, NodeState state, NodeState managed, RolloutRecord rollout) {
+    return new NodeRecord(
+        state,
+        record.stateText(),
+        record.statusText(),
+        record.statusLabel(),
+        record.versionText(),
+        record.cordonText(),
+        record.drainStartText(),
+        record.drainBlockedText(),
+        record.rebootedText(),
+        record.drainBlocked(),
+        new Parsed<>(record.managed().text(), managed),
+        new Parsed<>(record.rollout().text(), rollout));
+  }
+
+  private static FleetSnapshot withRecords(
+      FleetSnapshot seen, String subject, UnaryOperator<NodeRecord> change) {
+    SortedMap<String, NodeView> nodes = new TreeMap<>(seen.nodes());
+    nodes.replaceAll(
+        (name, node) -> {
+          SortedMap<String, NodeRecord> records = new TreeMap<>(node.records());
+          records.computeIfPresent(subject, (_, record) -> change.apply(record));
+          return new NodeView(
+              name,
+              node.uid(),
+              node.resourceVersion(),
+              node.labels(),
+              node.taints(),
+              node.unschedulable(),
+              node.persistentCordon(),
+              node.untouched(),
+              node.ignored(),
+              node.bootId(),
+              records,
+              node.conditions(),
+              node.marks());
+        });
+    return Mutations.with(seen, nodes, seen.nodeWrights());
+  }
+}
