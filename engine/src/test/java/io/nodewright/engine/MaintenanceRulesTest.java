@@ -257,6 +257,20 @@ class MaintenanceRulesTest {
     assertEquals(Status.COMPLETE, fleet.runToTheEnd().published("nw").status());
   }
 
+  @Test
+  void anOrderingBarrierDoesNotTrapANewNodeThatFillsTheBudget() {
+    fleet
+        .deleteNode("n3")
+        .taint("n1", Fixtures.settings().runtimeRequiredTaint())
+        .maintenance(aPolicy("p").build())
+        .nodeWright(rebooting("nw").runtimeRequired().selecting("zone", "a"));
+    assertCordoned("n1");
+    assertEquals(Map.of(), fleet.slots("p"));
+    fleet.nodeWright(
+        rebooting("first").priority(1).sequencing(Sequencing.ALL).selecting("zone", "b"));
+    assertEquals(Status.COMPLETE, fleet.runToTheEnd().published("first").status());
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void anOverrideExpires(boolean ignoreLimits) {
