@@ -241,13 +241,12 @@ final class Budget implements Invariant {
                 entry.state() == StageState.IN_PROGRESS || entry.state() == StageState.ERRORING);
   }
 
-  /// A deletion is through with a node where nothing runs and nothing is to be uninstalled: of a
-  /// package, the version that the spec has.
+  /// A deletion is through with a node where nothing runs and nothing is to be uninstalled.
   private static boolean through(ClusterState state, NodeWrightView view, Node node) {
     return view.deleting()
         && view.spec().packages().values().stream()
             .filter(PackageSpec::uninstallEnabled)
-            .noneMatch(spec -> state.entries(node, view.name()).containsKey(spec.ref()))
+            .noneMatch(spec -> ClusterState.recorded(spec, state.entries(node, view.name())))
         && state.jobs().stream()
             .noneMatch(
                 job ->

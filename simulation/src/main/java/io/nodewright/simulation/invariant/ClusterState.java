@@ -434,12 +434,13 @@ public final class ClusterState {
         && Objects.equals(before.getSpec(), after.getSpec());
   }
 
-  /// The last boot that the NodeWright has handled; empty if it knows of none.
-  static String handledBootId(NodeWrightView nodeWright, Node node) {
-    String recorded = rollout(node, nodeWright.name()).bootId();
-    return recorded.isEmpty()
-        ? nodeWright.status().nodeBootIds().getOrDefault(node.getMetadata().getName(), "")
-        : recorded;
+  /// Whether the node has another boot than the one that `REAPPLY_ON_REBOOT` handled last.
+  static boolean rebootUnhandled(NodeWrightView nodeWright, Node node) {
+    String handled = rollout(node, nodeWright.name()).bootId();
+    if (handled.isEmpty()) {
+      handled = nodeWright.status().nodeBootIds().getOrDefault(node.getMetadata().getName(), "");
+    }
+    return !handled.isEmpty() && !handled.equals(bootId(node));
   }
 
   static RolloutRecord rollout(Node node, String nodeWright) {

@@ -149,8 +149,7 @@ final class GateKept implements Invariant {
 
   /// Whether the node has another boot than the one that the NodeWright handled last.
   private boolean rebootOpen(Moment moment, NodeWrightView by, Node node) {
-    String handled = ClusterState.handledBootId(by, node);
-    return reapplyOnReboot && !handled.isEmpty() && !handled.equals(ClusterState.bootId(node));
+    return reapplyOnReboot && ClusterState.rebootUnhandled(by, node);
   }
 
   private boolean mayBeUnseen(Moment moment, String node) {

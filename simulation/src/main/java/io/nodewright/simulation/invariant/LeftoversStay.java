@@ -45,8 +45,7 @@ final class LeftoversStay implements Invariant {
 
   /// A reboot takes the whole record away, leftovers included.
   private static boolean removedByReboot(NodeWrightView nodeWright, EntryChange entry) {
-    String handled = ClusterState.handledBootId(nodeWright, entry.node());
-    return entry.removed() && !handled.equals(ClusterState.bootId(entry.node()));
+    return entry.removed() && ClusterState.rebootUnhandled(nodeWright, entry.node());
   }
 
   private static boolean leftover(NodeWrightView nodeWright, EntryChange entry) {

@@ -8,6 +8,7 @@ import io.nodewright.engine.ordering.Sequencing;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -85,7 +86,11 @@ final class Order implements Invariant {
     }
     return !other.disabled()
         && held(moment, other, subject, node)
-            .anyMatch(name -> moment.possible(Fact.holdsBack(other.name(), name)));
+            .anyMatch(
+                name ->
+                    moment.possible(Fact.holdsBack(other.name(), name))
+                        || ClusterState.rebootUnhandled(
+                            other, Objects.requireNonNull(moment.state().nodes().get(name))));
   }
 
   static boolean earlier(NodeWrightView other, NodeWrightView subject) {
