@@ -16,7 +16,10 @@ final class MembersWork implements Invariant {
   public void changed(Moment moment, Change<?> change, Findings findings) {
     for (EntryChange entry : EntryChange.of(moment.state(), change)) {
       NodeWrightView nodeWright = moment.state().nodeWrights().get(entry.nodeWright());
+      // The uninstall of a package that was reset is recorded at once, and then waits for its
+      // batch.
       if (!entry.created()
+          || entry.after().getFirst().inUninstallCycle()
           || nodeWright == null
           || !moment.knewLatest("NodeWright", entry.nodeWright())
           || !moment.knewLatest("Node", entry.nodeName())) {

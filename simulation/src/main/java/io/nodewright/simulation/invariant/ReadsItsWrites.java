@@ -1,7 +1,10 @@
 package io.nodewright.simulation.invariant;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeViews;
+import io.nodewright.api.value.Absent;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
@@ -16,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /// LW2, read your writes: no reconcile decides on a version of a node that is older than its
 /// process's last write to it, answered or not. Checked where one process is all that there is.
@@ -44,9 +46,7 @@ final class ReadsItsWrites implements Invariant {
       lastWrites.remove(change.name());
     } else if (Moment.byOperator(change)
         && change.before() != null
-        && !Objects.equals(
-            change.before().getMetadata().getAnnotations(),
-            change.after().getMetadata().getAnnotations())) {
+        && !reconciled(change.before()).equals(reconciled(change.after()))) {
       lastWrites.put(
           change.name(),
           new Write(
@@ -85,6 +85,14 @@ final class ReadsItsWrites implements Invariant {
           "decided on version %s of %s, though %s wrote version %d"
               .formatted(seen.resourceVersion(), seen.name(), last.who, last.version));
     }
+  }
+
+  /// The slot allocator writes `unverified` beside the reconciles, as another process would.
+  private static Map<String, String> reconciled(HasMetadata node) {
+    Map<String, String> annotations =
+        new HashMap<>(Absent.map(node.getMetadata().getAnnotations()));
+    annotations.remove(Keys.UNVERIFIED);
+    return annotations;
   }
 
   private static boolean changesProcess(Disturbance disturbance) {

@@ -65,7 +65,12 @@ sealed interface ConfigStep {
         && begun.stream().noneMatch(ConfigStep::failsWithConfig)) {
       return new Held("the package is not complete on " + Texts.some(unfinished), "");
     }
-    List<String> unprepared = names(nodes, node -> !prepared(delivered, node));
+    // A write in flight may be a batch member's start of the previous edit.
+    List<String> unprepared =
+        names(
+            nodes,
+            node ->
+                !prepared(delivered, node) || (begun.isEmpty() && node.member() && node.busy()));
     return unprepared.isEmpty() ? new Deliver() : new Prepare(unprepared);
   }
 
