@@ -49,7 +49,8 @@ spec:
   priority: 300
   deploymentPolicy: strict
   nodeSelectors: {matchLabels: {kubernetes.io/hostname: hollow-3}}
-  packages: {boot: {version: 1.2.3, image: example/boot, configMap: {grub.conf: quiet}}}
+  packages:
+    boot: {version: 1.2.3, image: example/boot, configMap: {grub.conf: quiet}, configInterrupts: {grub.conf: {type: reboot}}}
 status:
   status: erroring
   configUpdates: {boot: [grub.conf]}
@@ -61,7 +62,8 @@ metadata: {name: suspended, annotations: {skyhook.nvidia.com/pause: "true"}}
 spec:
   priority: 400
   nodeSelectors: {matchLabels: {kubernetes.io/hostname: hollow-3}}
-  packages: {boot: {version: 1.2.3, image: example/boot, configMap: {grub.conf: quiet}}}
+  packages:
+    boot: {version: 1.2.3, image: example/boot, configMap: {grub.conf: quiet}, configInterrupts: {grub.conf: {type: reboot}}}
 status: {status: paused, configUpdates: {boot: [grub.conf]}}
 ---
 # First in order on the node where the pod of `rolling` runs.

@@ -260,7 +260,7 @@ class MigrationTest {
     cluster.restartOperator();
     cluster.await("tuning", ANNOTATIONS, Keys.LEGACY_PRUNED_AT);
 
-    assertFalse(cluster.node("hollow-0").toString().contains("grub"));
+    assertEquals("", Conversion.annotation(cluster.node("hollow-0"), Keys.nodeState("tuning")));
     assertTrue(cluster.node("hollow-2").at("/spec/unschedulable").asBoolean(false));
     assertFalse(cluster.node("hollow-2").toString().contains("f:unschedulable"), "a claim is left");
     for (String node : SkyhookCluster.TUNED_NODES) {
@@ -361,6 +361,9 @@ class MigrationTest {
           cluster.nodeWright(name).path("status").toString(),
           "boot:1.2.3",
           "\"configUpdates\":{\"boot\":[\"grub.conf\"]}");
+      assertContains(
+          Conversion.annotation(cluster.node("hollow-3"), Keys.nodeState(name)),
+          "\"changedKeys\":[\"grub.conf\"]");
     }
     assertContains(cluster.nodeWright("halted").path("status").toString(), "\"shouldStop\":true");
     assertEquals(0, cluster.jobs(Keys.NAME, "halted"));

@@ -70,6 +70,7 @@ class ResetOnServerTest {
     assertEquals(
         Set.of(
             Keys.cordon(TUNE),
+            Keys.managed(TUNE),
             Keys.RUNTIME_REQUIRED_CORDON,
             Keys.nodeState("other"),
             Keys.PREFIX + "autoTaint_x"),

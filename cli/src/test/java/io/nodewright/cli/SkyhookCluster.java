@@ -1,5 +1,6 @@
 package io.nodewright.cli;
 
+import io.nodewright.api.legacy.LegacyKeys;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
 import io.nodewright.api.legacy.LegacyKind;
@@ -33,6 +34,10 @@ final class SkyhookCluster implements AutoCloseable {
   static final String STATE =
       """
       {"grub|1.2.3":{"name":"grub","version":"1.2.3","image":"example/grub:1.2.3","stage":"post-interrupt","state":"complete"}}""";
+
+  private static final String CONFIG_PENDING =
+      """
+      {"boot|1.2.3":{"name":"boot","version":"1.2.3","image":"example/boot","stage":"config","state":"in_progress"}}""";
 
   private static final String NODE_STATE =
       """
@@ -68,6 +73,9 @@ final class SkyhookCluster implements AutoCloseable {
     kubectl("create -f src/test/resources/migrate/installation.yaml");
     kubectl("label node node-0 node-1 pool=hosts");
     kubectl("label node hollow-3 pool=rolling");
+    for (String name : List.of("halted", "suspended")) {
+      kubectl("annotate node hollow-3", LegacyKeys.of(Keys.nodeState(name)) + "=" + CONFIG_PENDING);
+    }
     kubectl("patch node " + String.join(" ", TUNED_NODES) + " --subresource=status -p", NODE_STATE);
     addConfigMap("tuning-grub-1.2.3", Keys.LEGACY_NAME, "tuning");
     addConfigMap(

@@ -1,15 +1,15 @@
 package io.nodewright.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.concurrent.ConcurrentHashMap;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -49,6 +49,8 @@ class WaitReasonsOnServerTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final String NAMESPACE = OperatorProcess.NAMESPACE;
 
+  private final Set<String> ranPods = ConcurrentHashMap.newKeySet();
+
   @AutoClose private KubernetesClient metrics;
 
   @AutoClose("kill")
@@ -62,7 +64,7 @@ class WaitReasonsOnServerTest {
         Sandbox.start(
             SandboxOptions.in(folder)
                 .withHollowNodes(8)
-                .withHollow(WaitReasonsOnServerTest::step, Reporting.EVERY_CHANGE));
+                .withHollow(this::step, Reporting.EVERY_CHANGE));
     ChartRelease release = ChartRelease.install(sandbox, List.of());
     operator = release.startOperator();
     sandbox.apply(Files.readString(Path.of("src/test/resources/wait-reasons.yaml")));
@@ -91,8 +93,9 @@ class WaitReasonsOnServerTest {
     create("stopped", "hollow-1, hollow-2", "deploymentPolicy: canary", "");
   }
 
-  private static HollowStep step(Pod pod, Container container, int attempt) {
+  private HollowStep step(Pod pod, Container container, int attempt) {
     String name = pod.getMetadata().getName();
+    ranPods.add(name);
     boolean endless = name.equals("stray") || name.startsWith("queue");
     return new HollowStep(
         endless ? Duration.ofHours(1) : Duration.ZERO, name.startsWith("stopped") ? 4 : 0);
@@ -172,15 +175,13 @@ class WaitReasonsOnServerTest {
     assertEquals(0, run("pause", "deleted", "-y").code());
     nodeWright("deleted").delete();
 
-    var denied =
-        assertThrows(
-            KubernetesClientException.class,
-            () -> patchPackage("deleted", "{\"version\": \"2.0.0\"}"));
-    assertTrue(
-        denied.toString().contains("1.0.0 must still be uninstalled from"), denied::toString);
+    patchPackage("deleted", "{\"version\": \"2.0.0\"}");
 
     assertEquals(0, run("resume", "deleted", "-y").code());
     Await.until("the deletion ends", TIMEOUT, () -> nodeWright("deleted").get() == null);
+    assertTrue(
+        ranPods.stream().anyMatch(name -> name.matches("deleted.*-1.0.0-uninstall.*")),
+        ranPods::toString);
     assertEquals(
         null,
         sandbox
