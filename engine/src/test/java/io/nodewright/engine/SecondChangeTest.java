@@ -23,6 +23,7 @@ import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -212,6 +213,15 @@ class SecondChangeTest {
   void aResetDoesNotHideAPackageFromItsUninstall() {
     installed(aPackage("p", "1.0.0").uninstall(true, false)).reset("n1", "nw");
     fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true)));
+    assertEquals(List.of("uninstall 1.0.0"), finishOn("n1"));
+  }
+
+  @Test
+  void theUninstallOfAResetPackageIsNotRecordedWhileItsNodeIsHeld() {
+    installed(aPackage("p", "1.0.0").uninstall(true, false)).reset("n1", "nw").ignore("n1", true);
+    fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).settle();
+    assertEquals(Map.of(), fleet.entries("n1", "nw"));
+    fleet.reset("n1", "nw").ignore("n1", false);
     assertEquals(List.of("uninstall 1.0.0"), finishOn("n1"));
   }
 

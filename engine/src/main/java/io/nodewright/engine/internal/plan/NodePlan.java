@@ -53,6 +53,9 @@ public record NodePlan(
   /// Plans a node.
   public static NodePlan of(NodeContext node, Slot slot, SharedState shared) {
     NodeWork work = new NodeWork(node);
+    if (!slot.holds().open()) {
+      work.hold();
+    }
     List<StageJob> started = List.of();
     if (!node.busy()) {
       started = applyRules(node, work, slot, shared);

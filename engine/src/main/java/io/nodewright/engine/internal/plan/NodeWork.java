@@ -31,6 +31,7 @@ final class NodeWork {
   private RolloutRecord rollout;
   private Records records = Records.STORED;
   private boolean disrupts;
+  private boolean held;
   private Instant retryAt = Instant.MAX;
   private final SortedSet<String> judged = new TreeSet<>();
   private final SortedSet<String> voided = new TreeSet<>();
@@ -95,6 +96,11 @@ final class NodeWork {
 
   void leaveRecords() {
     records = Records.UNTOUCHED;
+  }
+
+  /// Notes that nothing may start on the node.
+  void hold() {
+    held = true;
   }
 
   /// `rollout_<nw>` as it will be after this reconcile's patch.
@@ -257,8 +263,10 @@ final class NodeWork {
 
   private List<NodeEdit> edits() {
     List<NodeEdit> edits = new ArrayList<>();
+    SortedMap<PackageRef, PackageRecord> storing =
+        held ? RecordEdits.withoutUnstarted(node, entries) : entries;
     if (records == Records.STORED) {
-      RecordEdits.state(node, entries).ifPresent(edits::add);
+      RecordEdits.state(node, storing).ifPresent(edits::add);
     }
     edits.addAll(otherEdits);
     if (!rollout.equals(node.rollout())) {
@@ -266,7 +274,7 @@ final class NodeWork {
     }
     if (records != Records.UNTOUCHED) {
       boolean managing = !edits.isEmpty() || !node.record().statusText().equals(NodeRecord.ABSENT);
-      RecordEdits.managed(node, records == Records.CLEARED ? node.entries() : entries, managing)
+      RecordEdits.managed(node, records == Records.CLEARED ? node.entries() : storing, managing)
           .ifPresent(edits::add);
     }
     return edits;

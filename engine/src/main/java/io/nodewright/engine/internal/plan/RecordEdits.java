@@ -8,8 +8,11 @@ import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.Parsed;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -20,6 +23,36 @@ import java.util.TreeSet;
 final class RecordEdits {
 
   private RecordEdits() {}
+
+  /// Leaves out the uninstalls of packages whose record was cleared. They begin when they are
+  /// stored.
+  static SortedMap<PackageRef, PackageRecord> withoutUnstarted(
+      NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
+    if (current.values().stream().noneMatch(entry -> unstarted(node, entry))) {
+      return current;
+    }
+    SortedMap<PackageRef, PackageRecord> started = new TreeMap<>(current);
+    started.values().removeIf(entry -> unstarted(node, entry));
+    return started;
+  }
+
+  private static boolean unstarted(NodeContext node, PackageRecord entry) {
+    return entry.stage() == Stage.UNINSTALL
+        && !node.record().entries().containsKey(entry.ref())
+        && entry.equals(node.entries().get(entry.ref()));
+  }
+
+  /// What the host has of packages without a stored record.
+  private static List<PackageRecord> cleared(NodeContext node) {
+    List<PackageRecord> cleared = new ArrayList<>(node.cleared().values());
+    for (PackageRecord entry : node.entries().values()) {
+      if (unstarted(node, entry)) {
+        Optional.ofNullable(node.record().managedEntries().get(entry.ref()))
+            .ifPresent(cleared::add);
+      }
+    }
+    return cleared;
+  }
 
   /// The edit that stores `current`; empty if it is stored.
   @SuppressWarnings("ReferenceEquality") // records that no rule changed are the stored map itself
@@ -62,7 +95,7 @@ final class RecordEdits {
     NodeState.Known wanted =
         node.unreadable().isPresent()
             ? new NodeState.Known(node.record().managedEntries())
-            : ManagedRecords.of(current.values(), node.cleared().values());
+            : ManagedRecords.of(current.values(), cleared(node));
     if (wanted.equals(stored.value()) && (stored.present() || !create)) {
       return Optional.empty();
     }
