@@ -196,7 +196,7 @@ class SituationsTest {
             "a held change of config",
             "hollow-7",
             "changed configMap keys [a.conf] are held back",
-            "wait for the package to complete with the old config, or revert the change"),
+            "wait for those nodes to complete the previous config"),
         arguments(
             "an image that is not there",
             "node-0",

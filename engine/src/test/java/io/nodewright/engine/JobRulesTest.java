@@ -430,13 +430,13 @@ class JobRulesTest {
                       < first(fleet.taken(), Action.RemoveFinalizer.class));
             }),
         row(
-            "J54 the old version's ConfigMap stays while a Job of it runs",
+            "J54 the old version's ConfigMap stays while a node has that version",
             () -> {
               TestFleet fleet = one().settle().ignore("n1", true);
               fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0")));
               fleet.pass("nw");
-              assertTrue(fleet.configMaps().contains(P));
-              fleet.settle();
+              assertTrue(fleet.settle().configMaps().contains(P));
+              fleet.ignore("n1", false).runToTheEnd();
               assertEquals(List.of("p|2.0.0"), fleet.configMaps());
             }),
         row(

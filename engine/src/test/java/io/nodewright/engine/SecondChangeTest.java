@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -223,6 +224,49 @@ class SecondChangeTest {
     assertEquals(Map.of(), fleet.entries("n1", "nw"));
     fleet.reset("n1", "nw").ignore("n1", false);
     assertEquals(List.of("uninstall 1.0.0"), finishOn("n1"));
+  }
+
+  @Test
+  void anUninstallThatIsEnabledLaterGetsTheConfigOfItsVersion() {
+    installed(tuning("1.0.0", "1"));
+    fleet.edit("nw", nw(tuning("2.0.0", "2")).budget(new Budget.Count(0))).settle();
+    fleet.edit("nw", nw(tuning("2.0.0", "2").uninstall(true, true))).runToTheEnd();
+    assertEquals("1", fleet.configOfJob("n1", "p", Stage.UNINSTALL).get("kernel"));
+  }
+
+  @Test
+  void anUninstallWarnsIfTheConfigOfItsVersionIsGone() {
+    installed(tuning("1.0.0", "1").uninstall(true, false)).loseConfigMaps();
+    fleet.edit("nw", nw(tuning("2.0.0", "2").uninstall(true, true))).pass("nw");
+    assertEquals(1, fleet.events("ConfigNotKnown").size());
+  }
+
+  @Test
+  void aRebootThatKillsItsContainerReleasesNoEditAndIsNoFailure() {
+    installed(tuning("1.0.0", "1")).edit("nw", nw(tuning("1.0.0", "2"))).settle();
+    fleet
+        .edit("nw", nw(tuning("1.0.0", "2").config("motd", "bye")))
+        .settle()
+        .complete("n1", "p")
+        .settle();
+    var killed = new Attempt.ContainerState.Terminated(255, "Unknown", "", fleet.now());
+    fleet.interruptPod("n1", "p", 0, killed, "").settle();
+    assertEquals("hello", fleet.delivered("nw", "p|1.0.0").get("motd"));
+    assertEquals("RUNNING", fleet.verdict("n1", "p"));
+
+    fleet.interruptPod("n1", "p", 2, killed, "").settle();
+    assertEquals("bye", fleet.delivered("nw", "p|1.0.0").get("motd"));
+  }
+
+  @Test
+  void aNodeThatWasReturnedToServiceWaitsForTheNextWindow() {
+    installed(tuning("1.0.0", "1")).maintenance(aPolicy("policy").opening(fleet.now()).build());
+    fleet.edit("nw", nw(tuning("1.0.0", "2"))).settle().complete("n1", "p");
+    fleet.edit("nw", nw(tuning("1.0.0", "2")).paused()).settle().cordon("n1", false).settle();
+    fleet.wait(Duration.ofHours(2)).edit("nw", nw(tuning("1.0.0", "2"))).settle();
+    assertEquals(List.of(), fleet.cordoned());
+    fleet.wait(Duration.ofMinutes(1)).settle().wait(Duration.ofHours(22));
+    assertEquals(List.of("interrupt 1.0.0", "post-interrupt 1.0.0"), finishOn("n1"));
   }
 
   @Test

@@ -28,7 +28,7 @@ public final class Remedy {
               : release;
       case CONFIG_CHANGE_HELD ->
           release.isEmpty()
-              ? "wait for the package to complete with the old config, or revert the change"
+              ? "wait for those nodes to complete the previous config"
               : release;
       case STATE_UNREADABLE ->
           release

@@ -110,7 +110,8 @@ public final class MaintenanceCheck implements AdmissionCheck {
             && (view.unschedulable()
                 || ledgers.stream()
                     .allMatch(each -> !each.selects(view) || each.slot(view.name()).isPresent()));
-    if ((cordoned || view.unschedulable()) && begun(node)) {
+    // A node that somebody returned to service has to be drained again, within a window.
+    if (view.unschedulable() && begun(node)) {
       return Admission.OPEN;
     }
     Admission result = open;

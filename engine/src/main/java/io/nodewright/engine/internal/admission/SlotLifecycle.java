@@ -145,7 +145,9 @@ final class SlotLifecycle {
 
   private MaintenanceSlot inUse(NodeContext user, MaintenanceSlot stored) {
     String name = user.context().name();
-    boolean active = stored.phase() == Phase.CLAIMED || stored.phase() == Phase.WORKING;
+    boolean active =
+        stored.phase() == Phase.CLAIMED
+            || (stored.phase() == Phase.WORKING && user.node().unschedulable());
     MaintenanceSlot slot =
         active && stored.nodeWright().equals(name) ? stored : claim(name, stored.disrupted(), now);
     return DisruptiveWork.begun(user) ? enter(slot, Phase.WORKING, "") : slot;

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.plan;
 
+import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -62,7 +63,7 @@ sealed interface ConfigStep {
     if (!due
         && !unfinished.isEmpty()
         && !begun.isEmpty()
-        && begun.stream().noneMatch(ConfigStep::failsWithConfig)) {
+        && nodes.values().stream().noneMatch(node -> failsWithConfig(delivered, node))) {
       return new Held("the package is not complete on " + Texts.some(unfinished), "");
     }
     // A write in flight may be a batch member's start of the previous edit.
@@ -82,8 +83,18 @@ sealed interface ConfigStep {
             && !ConfigReset.due(delivered, node));
   }
 
-  private static boolean failsWithConfig(PackageRecord entry) {
-    return entry.state() == StageState.ERRORING && !entry.stage().before(Stage.CONFIG);
+  private static boolean failsWithConfig(PackageSpec delivered, NodeContext node) {
+    PackageRecord entry = node.entries().get(delivered.ref());
+    if (entry == null
+        || entry.state() != StageState.ERRORING
+        || entry.stage().before(Stage.CONFIG)
+        || !delivered.checksum().matches(entry.configDigest())) {
+      return false;
+    }
+    // A reboot kills its own container, sometimes twice.
+    return entry.stage() != Stage.INTERRUPT
+        || entry.restarts() > 1
+        || FailedStages.include(node, entry);
   }
 
   private static boolean finished(String packageName, NodeContext node) {

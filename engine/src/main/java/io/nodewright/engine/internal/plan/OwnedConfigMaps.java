@@ -43,7 +43,8 @@ public final class OwnedConfigMaps {
         continue;
       }
       if (there == null) {
-        configNotKnown(spec).ifPresent(actions::add);
+        (context.wants(spec.ref()) ? configNotKnown(spec) : configLost(spec))
+            .ifPresent(actions::add);
         actions.add(new Action.CreateConfigMap(context.view(), spec));
       } else if (there.ownerUid().isEmpty() && !there.deleting()) {
         // The create meets it, and makes us its owner.
@@ -74,7 +75,11 @@ public final class OwnedConfigMaps {
   private SortedMap<PackageRef, PackageSpec> earlierVersions() {
     SortedMap<PackageRef, PackageSpec> versions = new TreeMap<>();
     for (PackageSpec spec : context.packages().values()) {
-      if (!spec.uninstallEnabled()) {
+      // Uninstall may be enabled later.
+      boolean stored =
+          context.configMaps().keySet().stream()
+              .anyMatch(ref -> ref.name().equals(spec.name()) && !ref.equals(spec.ref()));
+      if (!stored && !context.uninstalls(spec)) {
         continue;
       }
       for (NodeContext node : scope.representatives().values()) {
@@ -128,6 +133,14 @@ public final class OwnedConfigMaps {
                 "ConfigNotKnown",
                 "Package [%s]: node(s) %s were configured from a ConfigMap that no longer exists; run `package rerun %s --stage config` if their config may differ"
                     .formatted(spec.ref().shown(), Texts.some(nodes), spec.name())));
+  }
+
+  /// Warns that an earlier version's uninstall gets the spec's config, which its nodes never had.
+  private Optional<Action> configLost(PackageSpec earlier) {
+    String note =
+        "Package [%s]: its ConfigMap no longer exists, so its uninstall runs with the spec's configMap"
+            .formatted(earlier.ref().shown());
+    return Optional.of(context.event(true, "Config", "ConfigNotKnown", note));
   }
 
   /// ConfigMaps that belong to an earlier NodeWright of this name, or to somebody else, are

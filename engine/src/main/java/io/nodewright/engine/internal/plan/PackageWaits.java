@@ -155,11 +155,25 @@ final class PackageWaits {
       return;
     }
     String word = InterruptReview.word(job);
-    if (record.state() == StageState.ERRORING) {
+    if (record.state() == StageState.ERRORING && endedByItsReboot(record, job)) {
+      report(
+          spec,
+          Reason.RUNNING,
+          "interrupt reboot is waiting for the host to return",
+          new Since.At(job.created()),
+          "");
+    } else if (record.state() == StageState.ERRORING) {
       report(spec, Reason.RETRYING, retried(word, record, job), new Since.At(job.created()), "");
     } else {
       report(spec, PodWait.of(job, "interrupt " + word));
     }
+  }
+
+  /// The first attempt of a successful reboot ends with an error too.
+  private boolean endedByItsReboot(PackageRecord record, JobFacts job) {
+    return job.run().reboots()
+        && record.restarts() == 0
+        && !Evidence.of(job, node.context().now()).stuck();
   }
 
   /// A Pod that cannot start comes first: its other container may be the one in trouble.
