@@ -55,7 +55,6 @@
     <nullaway.version>0.14.3</nullaway.version>
     <commonmark.version>0.27.1</commonmark.version>
     <cel.version>0.15.0</cel.version>
-    <cron-utils.version>9.2.1</cron-utils.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.8</re2j.version>
@@ -221,11 +220,6 @@
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-core-java</artifactId>
         <version>${cyclonedx.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.cronutils</groupId>
-        <artifactId>cron-utils</artifactId>
-        <version>${cron-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.cel</groupId>

@@ -15,10 +15,6 @@
       <groupId>io.nodewright</groupId>
       <artifactId>nodewright-engine</artifactId>
     </dependency>
-    <dependency>
-      <groupId>com.cronutils</groupId>
-      <artifactId>cron-utils</artifactId>
-    </dependency>
     <!-- For CustomResource alone; a border test holds that. -->
     <dependency>
       <groupId>io.fabric8</groupId>

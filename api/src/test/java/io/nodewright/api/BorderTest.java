@@ -31,7 +31,7 @@ class BorderTest {
           .should()
           .onlyDependOnClassesThat(
               DescribedPredicate.describe(
-                  "are the JDK, ours, fabric8's model, its schema annotations, Jackson or cron-utils",
+                  "are the JDK, ours, fabric8's model, its schema annotations or Jackson",
                   BorderTest::allowed));
 
   @ArchTest
@@ -83,7 +83,6 @@ class BorderTest {
             "io.fabric8.kubernetes.model.annotation.",
             "io.fabric8.generator.annotation.",
             "tools.jackson.",
-            "com.cronutils.",
             "com.fasterxml.jackson.annotation.",
             "org.jspecify.annotations.");
   }

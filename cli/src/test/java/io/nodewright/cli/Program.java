@@ -30,7 +30,7 @@ final class Program {
   private static final Pattern SHIPPED =
       Pattern.compile(
           ".*/((cli|api|engine|agent|oci|packages)/target/classes|(kubernetes|jackson|snakeyaml|bc|picocli|re2j|slf4j-api|"
-              + "jmustache|okhttp|okio|kotlin|commons-|cron-utils|generator-annotations|nodewright-(api|engine|agent|oci|packages))[^/]*\\.jar)/?");
+              + "jmustache|okhttp|okio|kotlin|commons-|generator-annotations|nodewright-(api|engine|agent|oci|packages))[^/]*\\.jar)/?");
 
   /// Of one run.
   private static final long PATIENCE_S = 120;

@@ -1,49 +1,61 @@
 package io.nodewright.api.maintenance;
 
-import com.cronutils.model.CronType;
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.model.time.ExecutionTime;
-import com.cronutils.parser.CronParser;
 import io.nodewright.engine.maintenance.Window;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A cron schedule in a time zone. A start that daylight saving skips happens when the clocks
 /// change, and one that it repeats happens only the first time.
 final class CronSchedule implements Window.Schedule {
-  private static final CronParser PARSER =
-      new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
+  private static final Pattern SPACE = Pattern.compile("\\s+", Pattern.UNICODE_CHARACTER_CLASS);
 
-  private final ExecutionTime times;
+  private final List<CronExpression> alternatives;
   private final ZoneId zone;
 
   /// @throws IllegalArgumentException if the expression is invalid or matches no date
   CronSchedule(String expression, ZoneId zone) {
     this.zone = zone;
-    // cron-utils reads SUN as 7, which cannot start a range.
-    String normalized =
-        expression.strip().toUpperCase(Locale.ROOT).replaceAll("\\s+", " ").replace("SUN-", "0-");
-    this.times = ExecutionTime.forCron(PARSER.parse(normalized).validate());
+    // CronJob has no `||` or `|`, but a stored policy may, and an invalid one holds its nodes.
+    this.alternatives =
+        Stream.of(expression.toUpperCase(Locale.ROOT).split("\\|\\|", -1))
+            .filter(part -> !part.isBlank())
+            .flatMap(CronSchedule::parse)
+            .toList();
     if (nextAfter(Instant.EPOCH).equals(Instant.MAX)) {
       throw new IllegalArgumentException("it matches no date");
     }
   }
 
+  ZoneId zone() {
+    return zone;
+  }
+
+  /// Whether it starts on days that match only the day of month, or only the day of week.
+  boolean bothDayFieldsRestricted() {
+    return alternatives.stream().anyMatch(CronExpression::bothDayFieldsRestricted);
+  }
+
   @Override
   public Instant nextAfter(Instant time) {
-    // The library sees wall-clock times as UTC, which leaves daylight saving to resolve().
-    ZonedDateTime wall =
-        LocalDateTime.ofInstant(time, zone).truncatedTo(ChronoUnit.MINUTES).atZone(ZoneOffset.UTC);
-    for (var next = times.nextExecution(wall);
+    return alternatives.stream()
+        .map(each -> nextAfter(each, time))
+        .min(Comparator.naturalOrder())
+        .orElse(Instant.MAX);
+  }
+
+  private Instant nextAfter(CronExpression expression, Instant time) {
+    for (var next = expression.nextAfter(LocalDateTime.ofInstant(time, zone));
         next.isPresent();
-        next = times.nextExecution(next.get())) {
-      Instant start = resolve(next.get().toLocalDateTime());
+        next = expression.nextAfter(next.get())) {
+      Instant start = resolve(next.get());
       if (start.isAfter(time)) {
         return start;
       }
@@ -54,5 +66,22 @@ final class CronSchedule implements Window.Schedule {
   private Instant resolve(LocalDateTime wall) {
     ZoneOffsetTransition change = zone.getRules().getTransition(wall);
     return change != null && change.isGap() ? change.getInstant() : wall.atZone(zone).toInstant();
+  }
+
+  /// `0 22|3 * * FRI|SUN` stands for `0 22 * * FRI` and `0 3 * * SUN`.
+  private static Stream<CronExpression> parse(String text) {
+    List<List<String>> fields =
+        SPACE
+            .splitAsStream(text)
+            .filter(field -> !field.isEmpty())
+            .map(field -> List.of(field.split("\\|", -1)))
+            .toList();
+    int count = fields.stream().mapToInt(List::size).max().orElse(1);
+    if (fields.stream().anyMatch(field -> field.size() != 1 && field.size() != count)) {
+      throw new IllegalArgumentException("its fields have different numbers of \"|\"");
+    }
+    return IntStream.range(0, count)
+        .mapToObj(i -> fields.stream().map(field -> field.get(i % field.size())).toList())
+        .map(CronExpression::new);
   }
 }
