@@ -13,7 +13,7 @@ import io.nodewright.engine.Engine;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.operator.adapter.Fabric8Api;
 import io.nodewright.operator.adapter.ReconcileLoop;
-import io.nodewright.operator.admission.RecordedOnNodes;
+import io.nodewright.operator.admission.AdmissionContext;
 import io.nodewright.operator.admission.Webhooks;
 import io.nodewright.operator.certificates.CertificateIdentity;
 import io.nodewright.operator.certificates.CertificateTimes;
@@ -190,7 +190,10 @@ final class OperatorProcess {
                       settings.legacyEnabled()),
                   CertificateTimes.STANDARD,
                   settings.certificateSource(),
-                  new RecordedOnNodes(() -> controller.caches().nodes().views().values()))
+                  new AdmissionContext(
+                      () -> controller.caches().nodes().views().values(),
+                      settings.engine(),
+                      new HealthChecks(settings.prometheus())))
               : null;
     };
   }

@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The answer to a request.
@@ -37,6 +38,12 @@ record AdmissionAnswer(
 
   static AdmissionAnswer adding(List<PolicyDefaults.Addition> additions) {
     return new AdmissionAnswer("", List.of(), additions);
+  }
+
+  /// This answer with further warnings.
+  AdmissionAnswer warning(List<String> more) {
+    return new AdmissionAnswer(
+        refusal, Stream.concat(warnings.stream(), more.stream()).toList(), additions);
   }
 
   /// The AdmissionReview that is sent.

@@ -1,16 +1,24 @@
 package io.nodewright.operator.admission;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.Client;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.nodewright.api.admission.PolicyPresence;
+import io.nodewright.api.maintenance.MaintenancePolicies;
+import io.nodewright.api.resource.PolicyViews;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.value.Absent;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.snapshot.PolicyView;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -42,6 +50,34 @@ final class LookUps {
     } catch (KubernetesClientException e) {
       return PolicyPresence.UNKNOWN;
     }
+  }
+
+  /// @throws KubernetesClientException if the read fails
+  Optional<PolicyView> deploymentPolicy(String name) {
+    return Optional.ofNullable(client.resources(DeploymentPolicy.class).withName(name).get())
+        .map(PolicyViews::of);
+  }
+
+  /// The policies in force: none if the CRD is missing or the operator may not list them.
+  ///
+  /// @throws KubernetesClientException if the read fails otherwise
+  List<MaintenancePolicyView> maintenancePolicies() {
+    try {
+      return client.resources(MaintenancePolicy.class).list().getItems().stream()
+          .map(MaintenancePolicies::view)
+          .toList();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
+          || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+        return List.of();
+      }
+      throw e;
+    }
+  }
+
+  /// @throws KubernetesClientException if the read fails
+  Optional<Node> node(String name) {
+    return Optional.ofNullable(client.nodes().withName(name).get());
   }
 
   /// Names of the NodeWrights that name the policy.

@@ -3,6 +3,7 @@ package io.nodewright.operator.admission;
 import io.nodewright.api.admission.NodeWrightRules;
 import io.nodewright.api.admission.PolicyPresence;
 import io.nodewright.api.admission.RecordedPackages;
+import io.nodewright.api.admission.Review;
 import io.nodewright.api.admission.Surroundings;
 import io.nodewright.api.v1alpha1.NodeWright;
 import java.util.List;
@@ -12,8 +13,11 @@ import java.util.function.Function;
 ///
 /// @param recorded which nodes record which packages of the stored object
 /// @param policies whether a policy is there
+/// @param clusterWarnings the warnings about a new, valid spec that depend on the nodes
 record NodeWrightValidation(
-    Function<NodeWright, RecordedPackages> recorded, Function<String, PolicyPresence> policies)
+    Function<NodeWright, RecordedPackages> recorded,
+    Function<String, PolicyPresence> policies,
+    Function<NodeWright, List<String>> clusterWarnings)
     implements Answerer {
 
   @Override
@@ -28,14 +32,22 @@ record NodeWrightValidation(
       return AdmissionAnswer.refused(
           "validating NodeWright \"%s\": %s".formatted(request.name(), e.getMessage()));
     }
+    Review review = review(request, written);
+    boolean rollsOut =
+        !review.refused()
+            && written.getMetadata().getDeletionTimestamp() == null
+            && !request.object().path("spec").equals(request.oldObject().path("spec"));
+    return AdmissionAnswer.of(review)
+        .warning(rollsOut ? clusterWarnings.apply(written) : List.of());
+  }
+
+  private Review review(AdmissionRequest request, NodeWright written) {
     if (request.creates()) {
-      return AdmissionAnswer.of(
-          NodeWrightRules.onCreate(written, new Surroundings(RecordedPackages.NONE, policies)));
+      return NodeWrightRules.onCreate(written, new Surroundings(RecordedPackages.NONE, policies));
     }
     NodeWright stored = stored(request);
-    return AdmissionAnswer.of(
-        NodeWrightRules.onUpdate(
-            stored, written, new Surroundings(recorded.apply(stored), policies)));
+    return NodeWrightRules.onUpdate(
+        stored, written, new Surroundings(recorded.apply(stored), policies));
   }
 
   /// One that cannot be read was stored while nobody asked us; it must still be changed.

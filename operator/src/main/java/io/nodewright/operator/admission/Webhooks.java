@@ -2,8 +2,6 @@ package io.nodewright.operator.admission;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.api.admission.PolicyDefaults;
-import io.nodewright.api.admission.RecordedPackages;
-import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.operator.certificates.CertificateIdentity;
 import io.nodewright.operator.certificates.CertificateKeeper;
 import io.nodewright.operator.certificates.CertificateSource;
@@ -15,7 +13,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /// The webhooks of one replica: the server, and its certificate. Every replica serves, whoever
 /// leads.
@@ -31,7 +28,6 @@ public final class Webhooks implements AutoCloseable {
   /// Begins to serve; handshakes fail until the first certificate is there.
   ///
   /// @param client for look-ups, the Secret and the webhook configurations
-  /// @param recorded which nodes record which packages of a stored NodeWright
   /// @throws IOException when the port cannot be had
   public Webhooks(
       Listen.At at,
@@ -39,22 +35,24 @@ public final class Webhooks implements AutoCloseable {
       CertificateIdentity identity,
       CertificateTimes times,
       CertificateSource source,
-      Function<NodeWright, RecordedPackages> recorded)
+      AdmissionContext context)
       throws IOException {
     LookUps lookUps = new LookUps(client);
+    ClusterWarnings warnings = new ClusterWarnings(context, lookUps, BestEffort.IN_ADMISSION);
     Map<String, Answerer> routes = new TreeMap<>(LegacyValidation.routes(lookUps));
     routes.putAll(
         Map.<String, Answerer>of(
             PATH.formatted("mutate", "nodewright"),
             _ -> AdmissionAnswer.adding(List.of()),
             PATH.formatted("validate", "nodewright"),
-            new NodeWrightValidation(recorded, lookUps::policy),
+            new NodeWrightValidation(
+                new RecordedOnNodes(context.nodes()), lookUps::policy, warnings::ofNodeWright),
             PATH.formatted("mutate", "deploymentpolicy"),
             request -> AdmissionAnswer.adding(PolicyDefaults.missing(request.object())),
             PATH.formatted("validate", "deploymentpolicy"),
             new PolicyValidation(lookUps::usersOf),
             PATH.formatted("validate", "maintenancepolicy"),
-            new MaintenanceValidation()));
+            new MaintenanceValidation(warnings::ofPolicy, Clock.systemUTC())));
     server = new AdmissionServer(at, served.context(), routes);
     keeper = new CertificateKeeper(client, identity, times, source, served, Clock.systemUTC());
     keeper.start();

@@ -4,13 +4,16 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.nodewright.operator.admission.RecordedOnNodes;
+import io.nodewright.engine.snapshot.EngineSettings;
+import io.nodewright.operator.admission.AdmissionContext;
 import io.nodewright.operator.admission.WebhookManifests;
 import io.nodewright.operator.admission.Webhooks;
 import io.nodewright.operator.certificates.CertificateIdentity;
 import io.nodewright.operator.certificates.CertificateSource;
 import io.nodewright.operator.certificates.CertificateTimes;
+import io.nodewright.operator.checks.HealthChecks;
 import io.nodewright.operator.settings.Listen;
+import io.nodewright.operator.settings.PrometheusSettings;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
@@ -18,6 +21,7 @@ import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -87,7 +91,10 @@ final class AdmissionCluster implements AutoCloseable {
             CertificateIdentity.of(NAMESPACE, SECRET, SERVICE, "cluster.local", true),
             times,
             source,
-            new RecordedOnNodes(List::of));
+            new AdmissionContext(
+                List::of,
+                EngineSettings.standard("agent", "v0.0.0"),
+                new HealthChecks(new PrometheusSettings("", Path.of(""), Duration.ZERO))));
     Replica replica = new Replica(webhooks, own);
     replicas.add(replica);
     Thread.ofVirtual().start(() -> callWhenReady(replica));

@@ -1,0 +1,70 @@
+package io.nodewright.api.maintenance;
+
+import io.nodewright.engine.maintenance.Guardrails;
+import io.nodewright.engine.maintenance.Window;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.snapshot.NodeView;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/// Finds the parts of a valid MaintenancePolicy that protect less than they seem to. Each warning
+/// begins with the path of its field, and its text up to the first semicolon is independent of the
+/// time.
+public final class PolicyWarnings {
+  private static final DateTimeFormatter OPENING =
+      DateTimeFormatter.ofPattern("EEE uuuu-MM-dd HH:mm", Locale.ENGLISH);
+
+  private PolicyWarnings() {}
+
+  /// The warnings that need no cluster.
+  public static List<String> ofSpec(Guardrails spec, Instant now) {
+    List<String> found = new ArrayList<>();
+    for (int i = 0; i < spec.windows().size(); i++) {
+      Window window = spec.windows().get(i);
+      if (window.schedule() instanceof CronSchedule cron && cron.bothDayFieldsRestricted()) {
+        found.add(
+            "spec.windows[%d].schedule: opens on days that match either the day of month or the day of week; next on %s (%s); for the first Saturday, use * and SAT#1"
+                .formatted(
+                    i,
+                    Openings.after(List.of(window), now).stream()
+                        .map(OPENING.withZone(cron.zone())::format)
+                        .collect(Collectors.joining(", ")),
+                    cron.zone()));
+      }
+    }
+    if (spec.soak().isPositive()
+        && spec.maxUnavailable() instanceof Budget.Unset
+        && spec.topologyKey().isEmpty()) {
+      found.add(
+          "spec.soak: a soaking node holds no other node without maxUnavailable or topology; set maxUnavailable, for example to 1");
+    }
+    return found;
+  }
+
+  /// The warnings about the nodes that the policy selects.
+  ///
+  /// @param nodes every node; none, as before a cache has synced, gives no warning
+  public static List<String> ofNodes(Guardrails spec, Collection<NodeView> nodes) {
+    if (nodes.isEmpty()) {
+      return List.of();
+    }
+    List<NodeView> selected =
+        nodes.stream().filter(node -> spec.nodeSelector().matches(node.labels())).toList();
+    if (selected.isEmpty()) {
+      return List.of(
+          "spec.nodeSelector: matches no node, so the policy protects nothing; compare it with kubectl get nodes --show-labels");
+    }
+    String key = spec.topologyKey();
+    if (!key.isEmpty() && selected.stream().noneMatch(node -> node.labels().containsKey(key))) {
+      return List.of(
+          "spec.topology.key: no selected node has the label \"%s\", so it separates no domains; correct the key or label the nodes"
+              .formatted(key));
+    }
+    return List.of();
+  }
+}

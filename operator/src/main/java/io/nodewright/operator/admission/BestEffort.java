@@ -1,0 +1,48 @@
+package io.nodewright.operator.admission;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the lookups behind warnings, which must neither fail a request nor make it time out.
+///
+/// @param timeout for all tasks together
+record BestEffort(Duration timeout) {
+  /// Fits into the API server's 10 s even after a rule's own lookup has timed out.
+  static final BestEffort IN_ADMISSION = new BestEffort(Duration.ofSeconds(3));
+
+  private static final Logger LOG = LoggerFactory.getLogger(BestEffort.class);
+
+  /// Runs the tasks in parallel and returns, in their order, the results that came in time.
+  <T> List<T> results(List<Callable<T>> tasks) {
+    // A busy virtual thread is not preempted, so it could keep the caller from timing out.
+    ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().name("admission-lookup").daemon().factory());
+    List<T> results = new ArrayList<>();
+    try {
+      for (Future<T> task : threads.invokeAll(tasks, timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (task.state() == Future.State.SUCCESS) {
+          results.add(task.resultNow());
+        } else {
+          LOG.atWarn()
+              .addKeyValue(
+                  "cause", task.isCancelled() ? "timed out" : task.exceptionNow().toString())
+              .log("a lookup failed; admission may omit a warning");
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      threads.shutdownNow(); // close() would wait for the tasks that timed out
+    }
+    return results;
+  }
+}

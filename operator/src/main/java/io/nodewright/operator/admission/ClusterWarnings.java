@@ -1,0 +1,36 @@
+package io.nodewright.operator.admission;
+
+import io.nodewright.api.admission.ControlPlaneWarning;
+import io.nodewright.api.maintenance.PolicyWarnings;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.maintenance.Guardrails;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/// The warnings that depend on the cluster's nodes. One whose lookup fails is left out.
+record ClusterWarnings(AdmissionContext context, LookUps lookUps, BestEffort bestEffort) {
+
+  List<String> ofNodeWright(NodeWright nodeWright) {
+    ControlPlaneWarning rule =
+        new ControlPlaneWarning(
+            context.settings(),
+            context.nodes().get(),
+            lookUps::maintenancePolicies,
+            lookUps::deploymentPolicy);
+    Callable<Optional<String>> warning = () -> rule.of(NodeWrightViews.of(nodeWright));
+    return bestEffort.results(List.of(warning)).stream().flatMap(Optional::stream).toList();
+  }
+
+  List<String> ofPolicy(Guardrails spec) {
+    Collection<NodeView> nodes = context.nodes().get();
+    NodeCheckWarnings checks = new NodeCheckWarnings(lookUps::node, context.probe(), bestEffort);
+    return Stream.concat(
+            PolicyWarnings.ofNodes(spec, nodes).stream(), checks.of(spec, nodes).stream())
+        .toList();
+  }
+}

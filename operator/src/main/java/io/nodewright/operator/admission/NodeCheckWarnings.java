@@ -1,0 +1,78 @@
+package io.nodewright.operator.admission;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.controller.port.HealthProbe;
+import io.nodewright.engine.maintenance.Guardrails;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/// Tries a policy's `node` checks on a few of its nodes. A check that none of them passes is often
+/// a mistake, and would keep every slot.
+///
+/// @param liveNode reads a Node, of which the cache keeps too little for a check
+record NodeCheckWarnings(
+    Function<String, Optional<Node>> liveNode, HealthProbe probe, BestEffort lookups) {
+  private static final int SAMPLE_SIZE = 5;
+
+  /// @param failures by check name
+  private record Result(String node, Map<String, String> failures) {}
+
+  /// @param nodes every node
+  List<String> of(Guardrails spec, Collection<NodeView> nodes) {
+    if (spec.nodeChecks().isEmpty()) {
+      return List.of();
+    }
+    List<Callable<Optional<Result>>> reads =
+        sample(spec, nodes).stream()
+            .<Callable<Optional<Result>>>map(
+                name -> () -> liveNode.apply(name).map(node -> evaluate(spec, node)))
+            .toList();
+    List<Result> results = lookups.results(reads).stream().flatMap(Optional::stream).toList();
+    if (results.isEmpty()) {
+      return List.of();
+    }
+    return spec.nodeChecks().keySet().stream()
+        .filter(check -> results.stream().allMatch(each -> each.failures().containsKey(check)))
+        .map(check -> message(check, results))
+        .toList();
+  }
+
+  /// Spreads the sample over the sorted names, because those of one pool share a prefix.
+  private static List<String> sample(Guardrails spec, Collection<NodeView> nodes) {
+    List<String> names =
+        nodes.stream()
+            .filter(node -> node.linux() && spec.nodeSelector().matches(node.labels()))
+            .map(NodeView::name)
+            .sorted()
+            .toList();
+    return names.size() <= SAMPLE_SIZE
+        ? names
+        : IntStream.range(0, SAMPLE_SIZE)
+            .mapToObj(i -> names.get(i * (names.size() - 1) / (SAMPLE_SIZE - 1)))
+            .toList();
+  }
+
+  private Result evaluate(Guardrails spec, Node node) {
+    Map<String, String> failures = new HashMap<>();
+    spec.nodeChecks()
+        .forEach(
+            (check, expression) ->
+                probe.evaluate(expression, node).ifPresent(why -> failures.put(check, why)));
+    return new Result(node.getMetadata().getName(), failures);
+  }
+
+  private static String message(String check, List<Result> results) {
+    Result first = results.getFirst();
+    return "spec.healthChecks[name=%s].node: fails on %d of %d sampled nodes (%s: \"%s\"); a node keeps its slot until it passes, so correct the check unless the rollout makes it pass"
+        .formatted(check, results.size(), results.size(), first.node(), first.failures().get(check))
+        // The API server drops a warning that contains a control character.
+        .replaceAll("\\p{Cc}", " ");
+  }
+}

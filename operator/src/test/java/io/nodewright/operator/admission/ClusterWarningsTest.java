@@ -1,0 +1,178 @@
+package io.nodewright.operator.admission;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.nodewright.api.admission.PolicyPresence;
+import io.nodewright.api.admission.RecordedPackages;
+import io.nodewright.api.node.NodeViews;
+import io.nodewright.engine.snapshot.EngineSettings;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.operator.FakeApiServer;
+import io.nodewright.operator.checks.HealthChecks;
+import io.nodewright.operator.settings.PrometheusSettings;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/// The warnings that the webhooks derive from nodes and policies.
+class ClusterWarningsTest {
+  private static final String GROUP = "GET /apis/nodewright.nvidia.com/v1alpha1/";
+  private static final String POLICIES = GROUP + "maintenancepolicies";
+  private static final String GPU_CHECK =
+      "healthChecks: [{name: gpus, node: \"node.status.allocatable['gpu'] == '8'\"}]";
+  private static final String REBOOT =
+      "packages: {grub: {version: 1.0.0, image: grub, interrupt: {type: reboot}}}";
+  private static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane: ''";
+  private static final List<String> TWO_TOGETHER = List.of("two control-plane nodes .*");
+
+  @AutoClose private final FakeApiServer server = new FakeApiServer();
+  private final List<NodeView> nodes = new ArrayList<>();
+  private final ClusterWarnings warnings =
+      new ClusterWarnings(
+          new AdmissionContext(
+              () -> nodes,
+              EngineSettings.standard("agent", "v0.0.0"),
+              new HealthChecks(new PrometheusSettings("", Path.of(""), Duration.ZERO))),
+          new LookUps(server.client()),
+          new BestEffort(Duration.ofMinutes(1)));
+  private final Answerer policies =
+      new MaintenanceValidation(warnings::ofPolicy, Clock.systemUTC());
+  private final Answerer nodeWrights =
+      new NodeWrightValidation(
+          _ -> RecordedPackages.NONE, _ -> PolicyPresence.PRESENT, warnings::ofNodeWright);
+
+  @Test
+  void aPolicyIsAcceptedWithAllItsWarnings() {
+    node("a", "", 4);
+    node("b", "", 4);
+    assertLinesMatch(
+        List.of(
+            "spec.windows\\[0].schedule: .*SAT#1",
+            "spec.topology.key: .*\"zone\".*",
+            "spec.healthChecks[name=gpus].node: fails on 2 of 2 sampled nodes (a: \"the expression is false\"); a node keeps its slot until it passes, so correct the check unless the rollout makes it pass"),
+        accepted(
+            policies,
+            create(
+                "windows: [{schedule: 0 0 1 * SAT, duration: 1h}], topology: {key: zone}, "
+                    + GPU_CHECK)));
+  }
+
+  @Test
+  void oneOfFiveSampledNodesThatPassesIsEnough() {
+    for (int i = 10; i < 40; i++) {
+      node("cpu" + i, "", 0);
+    }
+    node("gpu", "", 8);
+    assertEquals(List.of(), accepted(policies, create(GPU_CHECK)));
+    assertEquals(5, server.requests().size());
+  }
+
+  @Test
+  void onlySelectedLinuxNodesAreSampled() {
+    node("a", "pool: gpu", 4);
+    node("other", "", 8);
+    node("windows", "pool: gpu, kubernetes.io/os: windows", 8);
+    assertLinesMatch(
+        List.of(".*fails on 1 of 1 .*"),
+        accepted(policies, create("nodeSelector: {matchLabels: {pool: gpu}}, " + GPU_CHECK)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"403", "404", "500"})
+  void aNodeThatCannotBeReadGivesNoWarning(int code) {
+    node("a", "", 4);
+    server.refuses("GET /api/v1/nodes/a", new StatusBuilder().withCode(code));
+    assertEquals(List.of(), accepted(policies, create(GPU_CHECK)));
+  }
+
+  @Test
+  void unchangedAndRejectedSpecsCauseNoLookup() {
+    controlPlane();
+    assertEquals(List.of(), accepted(policies, update(GPU_CHECK, GPU_CHECK)));
+    assertEquals(List.of(), accepted(nodeWrights, update(REBOOT, REBOOT)));
+    assertNotEquals("", policies.answer(create("soak: 1d, " + GPU_CHECK)).refusal());
+    assertNotEquals("", nodeWrights.answer(create(REBOOT.replace("1.0.0", "new"))).refusal());
+    assertEquals(List.of(), server.requests());
+  }
+
+  @Test
+  void theControlPlaneWarningEndsWhenAPolicyIsStored() {
+    controlPlane();
+    server.answers(POLICIES, Map.of("items", List.of()));
+    assertLinesMatch(TWO_TOGETHER, accepted(nodeWrights, create(REBOOT)));
+    assertLinesMatch(
+        TWO_TOGETHER,
+        accepted(nodeWrights, update("interruptionBudget: {count: 1}, " + REBOOT, REBOOT)));
+
+    server.answers(POLICIES, yaml("items: [{metadata: {name: all}, spec: {}}]"));
+    assertEquals(List.of(), accepted(nodeWrights, create(REBOOT)));
+  }
+
+  @Test
+  void theDeploymentPolicyIsRead() {
+    controlPlane();
+    server.answers(
+        GROUP + "deploymentpolicies/fast",
+        yaml("{metadata: {name: fast}, spec: {default: {budget: {count: 2}}}}"));
+    assertLinesMatch(
+        TWO_TOGETHER, accepted(nodeWrights, create("deploymentPolicy: fast, " + REBOOT)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"403, 1", "404, 1", "500, 0"})
+  void policiesThatTheOperatorCanNeverListProtectNothing(int code, int expected) {
+    controlPlane();
+    server.refuses(POLICIES, new StatusBuilder().withCode(code));
+    assertEquals(expected, accepted(nodeWrights, create(REBOOT)).size());
+  }
+
+  private void controlPlane() {
+    node("cp1", CONTROL_PLANE, 0);
+    node("cp2", CONTROL_PLANE, 0);
+  }
+
+  private void node(String name, String labels, int gpus) {
+    String manifest =
+        "{metadata: {name: %s, labels: {%s}}, status: {allocatable: {gpu: '%d'}}}"
+            .formatted(name, labels, gpus);
+    Node node = YAMLMapper.shared().readValue(manifest, Node.class);
+    nodes.add(new NodeViews().of(node));
+    server.answers("GET /api/v1/nodes/" + name, node);
+  }
+
+  private static List<String> accepted(Answerer webhook, AdmissionRequest request) {
+    AdmissionAnswer answer = webhook.answer(request);
+    assertEquals("", answer.refusal());
+    return answer.warnings();
+  }
+
+  private static AdmissionRequest create(String spec) {
+    return new AdmissionRequest("1", "CREATE", "x", object(spec), MissingNode.getInstance());
+  }
+
+  private static AdmissionRequest update(String before, String after) {
+    return new AdmissionRequest("1", "UPDATE", "x", object(after), object(before));
+  }
+
+  private static JsonNode object(String spec) {
+    return yaml("{metadata: {name: x}, spec: {%s}}".formatted(spec));
+  }
+
+  private static JsonNode yaml(String text) {
+    return YAMLMapper.shared().readTree(text);
+  }
+}
