@@ -42,6 +42,7 @@ final class StandInCluster implements AutoCloseable {
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
   private final Map<String, Queue<String>> turns = new ConcurrentHashMap<>();
   private final Map<String, List<String>> paged = new ConcurrentHashMap<>();
+  private final Map<String, List<String>> warnings = new ConcurrentHashMap<>();
   private final List<String> queries = new CopyOnWriteArrayList<>();
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final List<Headers> headers = new CopyOnWriteArrayList<>();
@@ -91,6 +92,11 @@ final class StandInCluster implements AutoCloseable {
   /// Answers calls for that list by pages, as large as the call asks for.
   void pages(String call, List<String> items) {
     paged.put(call, List.copyOf(items));
+  }
+
+  /// Adds these `Warning` headers to the answers to calls like that.
+  void warns(String call, String... values) {
+    warnings.put(call, List.of(values));
   }
 
   /// Refuses calls like that from now on.
@@ -149,6 +155,9 @@ final class StandInCluster implements AutoCloseable {
       LockSupport.parkNanos(answer.after().toNanos()); // a slow server is what is tested
     }
     byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
+    warnings
+        .getOrDefault(call, List.of())
+        .forEach(value -> exchange.getResponseHeaders().add("Warning", value));
     exchange.sendResponseHeaders(answer.code(), body.length);
     exchange.getResponseBody().write(body);
     exchange.close();

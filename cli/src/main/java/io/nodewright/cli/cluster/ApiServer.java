@@ -228,23 +228,31 @@ public final class ApiServer implements Lister, AutoCloseable {
             "PATCH " + path));
   }
 
-  /// Returns the object that a create would store, after admission. Stores nothing.
-  public byte[] dryRunCreate(String collection, JsonNode object) {
+  /// The result of a dry run.
+  ///
+  /// @param object as it would be stored, after admission
+  /// @param warnings from the API server and its admission plugins
+  public record Admitted(JsonNode object, List<String> warnings) {}
+
+  /// Returns what a create would store. Stores nothing.
+  public Admitted dryRunCreate(String collection, JsonNode object) {
     return dryRun("POST", collection, "application/json", object);
   }
 
-  /// Returns the object that a merge patch would store, after admission. Stores nothing.
-  public byte[] dryRunMerge(String path, JsonNode patch) {
+  /// Returns what a merge patch would store. Stores nothing.
+  public Admitted dryRunMerge(String path, JsonNode patch) {
     return dryRun("PATCH", path, MERGE, patch);
   }
 
-  private byte[] dryRun(String method, String path, String contentType, JsonNode body) {
+  private Admitted dryRun(String method, String path, String contentType, JsonNode body) {
     String target = path + "?dryRun=All&fieldValidation=Strict&fieldManager=" + MANAGER;
     detail.accept(method + " " + target);
-    return answer(
+    Asked asked =
         ask(
             request(target).method(method, contentType, body.toString()).build(),
-            method + " " + path));
+            method + " " + path);
+    JsonNode object = JSON.readTree(answer(asked));
+    return new Admitted(object, WarningHeaders.texts(asked.coming.join().headers("Warning")));
   }
 
   /// Reads lines as they come, until they end or `more` says no.

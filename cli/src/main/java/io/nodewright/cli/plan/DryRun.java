@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.api.admission.ControlPlaneWarning;
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.ApiServer;
@@ -23,11 +24,15 @@ record DryRun(ApiServer api, Notices notices) {
     ObjectNode patch = ApplyPatch.of(manifest, stored);
     ObjectNode merged = ApplyPatch.merge(stored, patch);
     try {
-      byte[] response =
+      ApiServer.Admitted admitted =
           stored.isMissingNode()
               ? api.dryRunCreate(kind.path(), merged)
               : api.dryRunMerge(kind.path() + "/" + Conversion.name(stored), patch);
-      return (ObjectNode) JsonMapper.shared().readTree(response);
+      admitted.warnings().stream()
+          // The webhook cannot see the policies in the input, so the planner decides this one.
+          .filter(warning -> !warning.startsWith(ControlPlaneWarning.PREFIX))
+          .forEach(warning -> notices.relay(Conversion.name(merged) + ": " + warning));
+      return (ObjectNode) admitted.object();
     } catch (ApiFailure e) {
       if (e.notFound() && stored.isMissingNode()) {
         throw new Failure(
@@ -37,9 +42,14 @@ record DryRun(ApiServer api, Notices notices) {
         throw new Failure(withoutObject(e.line()));
       }
       notices.skip("CRD schema and the cluster's admission policies", e.line());
-      StrictJson.check(ApplyPatch.merge(Documents.object(), patch), type);
-      return merged;
+      StrictJson.check(asSent(ApplyPatch.merge(Documents.object(), patch)), type);
+      return asSent(merged);
     }
+  }
+
+  /// A manifest's integers are read into a wider type than `IntOrString` accepts.
+  private static ObjectNode asSent(ObjectNode object) {
+    return (ObjectNode) JsonMapper.shared().readTree(object.toString());
   }
 
   /// The error for a patch that cannot be decoded quotes the whole object, with its env values.

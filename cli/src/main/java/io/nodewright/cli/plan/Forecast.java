@@ -59,6 +59,7 @@ final class Forecast {
   private final Map<String, Set<Reason>> reportedWaits = new HashMap<>();
   private final HoldLog blockers = new HoldLog();
   private final HoldLog waits = new HoldLog();
+  private final WindowLog windows;
   private Instant now;
   private boolean midBatch;
   private int maxNodesDown;
@@ -72,11 +73,13 @@ final class Forecast {
       Set<String> unfinished,
       HoldLog blockers,
       HoldLog waits,
+      WindowLog windows,
       int maxNodesDown) {}
 
   Forecast(ClusterModel cluster, Instant now) {
     this.cluster = cluster;
     this.now = now;
+    this.windows = new WindowLog(cluster);
     cluster.nodeWrights().all().values().stream()
         .sorted(Comparator.comparing(NodeWrightView::place))
         .forEach(view -> logs.put(view.name(), new RolloutLog(view, cluster)));
@@ -105,7 +108,8 @@ final class Forecast {
         blockers.add(view.name(), wait);
       }
     }
-    return new Result(List.copyOf(logs.values()), unfinished, blockers, waits, maxNodesDown);
+    return new Result(
+        List.copyOf(logs.values()), unfinished, blockers, waits, windows, maxNodesDown);
   }
 
   private boolean round() {
@@ -201,7 +205,9 @@ final class Forecast {
     // Routine waits cover nearly every node. The only one of interest, ordering, shows at the
     // start.
     Severity minimum = log.ranStages() ? Severity.HELD : Severity.ROUTINE;
-    for (Verdict wait : Verdicts.perNode(decision.verdicts(), minimum)) {
+    Collection<Verdict> current = Verdicts.perNode(decision.verdicts(), minimum);
+    windows.add(view.name(), current, now);
+    for (Verdict wait : current) {
       if (DELAYS.contains(wait.reason()) && !reported.contains(wait.reason())) {
         found.add(wait.reason());
         waits.add(view.name(), wait);

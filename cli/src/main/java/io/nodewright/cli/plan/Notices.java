@@ -4,14 +4,22 @@ import io.nodewright.cli.cluster.ApiFailure;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Collects a plan's warnings and what it could not check.
 final class Notices {
   private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<String> relayed = new LinkedHashSet<>();
   private final Set<String> unchecked = new LinkedHashSet<>();
 
   void warn(String message) {
     warnings.add(message);
+  }
+
+  /// Adds a warning of the API server, unless the plan finds the same itself.
+  void relay(String message) {
+    relayed.add(message);
   }
 
   void skip(String subject, String cause) {
@@ -33,7 +41,15 @@ final class Notices {
   }
 
   List<String> warnings() {
-    return List.copyOf(warnings);
+    Set<String> found = warnings.stream().map(Notices::finding).collect(Collectors.toSet());
+    return Stream.concat(
+            warnings.stream(), relayed.stream().filter(each -> !found.contains(finding(each))))
+        .toList();
+  }
+
+  /// The details after a semicolon can differ between two clocks, and the server may truncate them.
+  private static String finding(String warning) {
+    return warning.split(";", 2)[0];
   }
 
   List<String> unchecked() {

@@ -8,6 +8,7 @@ import java.util.Map;
 ///
 /// @param blockers what needs a person or a workload to act
 /// @param waits what delays a rollout but ends by itself
+/// @param windows the MaintenancePolicies whose windows a rollout waits for
 /// @param unchecked what could not be read or predicted
 public record Plan(
     Summary summary,
@@ -15,6 +16,7 @@ public record Plan(
     List<Rollout> rollouts,
     List<Hold> blockers,
     List<Hold> waits,
+    List<NextWindows> windows,
     List<String> warnings,
     List<String> unchecked) {
 
@@ -78,6 +80,11 @@ public record Plan(
 
   /// A pod that a drain evicts or deletes.
   public record Eviction(String node, String namespace, String name) {}
+
+  /// When a MaintenancePolicy opens next.
+  ///
+  /// @param openings the next three, in RFC 3339 and UTC
+  public record NextWindows(String maintenancePolicy, List<String> openings) {}
 
   /// A wait reason and its nodes; none if it applies to the whole NodeWright.
   public record Hold(

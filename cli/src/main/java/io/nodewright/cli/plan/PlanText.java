@@ -26,6 +26,11 @@ public final class PlanText {
     text.summary(plan);
     text.holds("Blockers", plan.blockers());
     text.holds("Waits", plan.waits());
+    text.section(
+        "Next windows",
+        plan.windows().stream()
+            .map(each -> each.maintenancePolicy() + ": " + String.join(", ", each.openings()))
+            .toList());
     text.section("Warnings", plan.warnings());
     text.section("Unchecked", plan.unchecked());
     plan.rollouts().forEach(rollout -> text.rollout(rollout, plan));

@@ -1,9 +1,12 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.api.admission.ControlPlaneWarning;
+import io.nodewright.api.maintenance.PolicyWarnings;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.ApiServer;
 import io.nodewright.cli.cluster.Operators;
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Verdict;
 import java.time.Instant;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Reads the cluster, applies the input to a model of it, runs the forecast and sums it up.
 public final class Planner {
@@ -50,6 +54,7 @@ public final class Planner {
 
   private Plan plan(Instant now) {
     reviewSpecs();
+    reviewMaintenancePolicies(now);
     cluster.maintenance().reportHealthChecks(notices);
     Forecast.Result forecast = new Forecast(cluster, now).run();
     List<Plan.Rollout> rollouts = new ArrayList<>();
@@ -87,6 +92,7 @@ public final class Planner {
         rollouts,
         blockers,
         waits,
+        forecast.windows().of(rollouts.stream().map(Plan.Rollout::nodeWright).toList(), now),
         notices.warnings(),
         notices.unchecked());
   }
@@ -95,14 +101,32 @@ public final class Planner {
     before.forEach(
         (name, view) -> selectedBefore.put(name, cluster.nodes().selectedBy(view).keySet()));
     Collection<NodeWrightView> all = cluster.nodeWrights().all().values();
+    ControlPlaneWarning controlPlane =
+        new ControlPlaneWarning(
+            cluster.settings(),
+            cluster.nodes().all().values(),
+            cluster.maintenance().all()::values,
+            cluster.policies()::find);
     for (NodeWrightView view : all) {
       Set<String> nodes = cluster.nodes().selectedBy(view).keySet();
       selected.put(view.name(), nodes);
       if (concerns(view)) {
         Risks.of(view, nodes.size()).forEach(risk -> notices.warn(view.name() + ": " + risk));
+        controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
         for (NodeWrightView other : all) {
           Risks.barrier(view, other).or(() -> Risks.barrier(other, view)).ifPresent(notices::warn);
         }
+      }
+    }
+  }
+
+  private void reviewMaintenancePolicies(Instant now) {
+    for (MaintenancePolicyView policy : cluster.maintenance().all().values()) {
+      if (inInput(PlanKind.MAINTENANCE_POLICY, policy.name())) {
+        Stream.concat(
+                PolicyWarnings.ofSpec(policy.spec(), now).stream(),
+                PolicyWarnings.ofNodes(policy.spec(), cluster.nodes().all().values()).stream())
+            .forEach(warning -> notices.warn(policy.name() + ": " + warning));
       }
     }
   }
