@@ -93,8 +93,10 @@ controllerManager:
       reconcileStallTimeout: 2m
       # Base URL of the Prometheus server that MaintenancePolicy health checks query.
       prometheusUrl: ""
-      # Secret in the operator's namespace with Prometheus credentials: token, or username and password, and optionally ca.crt.
+      # Secret in the operator's namespace with any of these Prometheus credentials: token, or username and password; ca.crt; tls.crt and tls.key.
       prometheusSecret: ""
+      # Extra headers of health check queries, such as X-Scope-OrgID for a Mimir tenant.
+      prometheusHeaders: {}
       # Timeout of a health check query. At least 1s.
       prometheusTimeout: 5s
       # Taint removed once a node's runtime-required packages are complete, as [prefix/]key[=value]:Effect.

@@ -56,6 +56,7 @@ controllerManager:
       reconcileStallTimeout: 2m
       prometheusUrl: ""
       prometheusSecret: ""
+      prometheusHeaders: {}
       prometheusTimeout: 5s
       runtimeRequiredTaint: nodewright.nvidia.com=runtime-required:NoSchedule
       pauseImage: registry.k8s.io/pause:3.10

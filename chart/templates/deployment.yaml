@@ -117,6 +117,13 @@ spec:
               value: {{ $m.env.prometheusUrl | quote }}
             - name: PROMETHEUS_TIMEOUT
               value: {{ $m.env.prometheusTimeout | quote }}
+            {{- with $m.env.prometheusHeaders }}
+            - name: PROMETHEUS_HEADERS
+              value: |-
+                {{- range $name, $value := . }}
+                {{ $name }}: {{ $value }}
+                {{- end }}
+            {{- end }}
             - name: RUNTIME_REQUIRED_TAINT
               value: {{ $m.env.runtimeRequiredTaint | quote }}
             - name: PAUSE_IMAGE

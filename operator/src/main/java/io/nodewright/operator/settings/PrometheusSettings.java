@@ -4,17 +4,35 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// The Prometheus server that health checks query.
 ///
 /// @param url its base URL; empty if there is none
-/// @param credentials a directory with any of `token`, `username`, `password` and `ca.crt`
-public record PrometheusSettings(String url, Path credentials, Duration timeout) {
+/// @param credentials a directory with any of `token`, `username`, `password`, `ca.crt`, `tls.crt`
+///   and `tls.key`
+/// @param timeout of one query
+/// @param headers sent with every query, by name
+public record PrometheusSettings(
+    String url, Path credentials, Duration timeout, SortedMap<String, String> headers) {
+
+  public PrometheusSettings {
+    headers = Collections.unmodifiableSortedMap(new TreeMap<>(headers));
+  }
+
+  /// A server that needs no extra headers.
+  public PrometheusSettings(String url, Path credentials, Duration timeout) {
+    this(url, credentials, timeout, new TreeMap<>());
+  }
+
   static PrometheusSettings read(Variables from) {
     return new PrometheusSettings(
         from.read("PROMETHEUS_URL", "", PrometheusSettings::parseUrl),
         from.read("PROMETHEUS_CREDENTIALS_DIR", "/var/run/secrets/prometheus", Path::of),
-        from.read("PROMETHEUS_TIMEOUT", "5s", text -> Rules.duration(text, "1s", "5s")));
+        from.read("PROMETHEUS_TIMEOUT", "5s", text -> Rules.duration(text, "1s", "5s")),
+        from.read("PROMETHEUS_HEADERS", "", Headers::parse, Headers::redact));
   }
 
   private static String parseUrl(String text) throws BadValue {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /// Reads variables one by one, remembers what is wrong with them, and what holds in the end.
 final class Variables {
@@ -25,13 +26,20 @@ final class Variables {
 
   /// The value of a variable; that of `fallback` when it is unset, empty or bad.
   <T> T read(String name, String fallback, Rule<T> rule) {
+    return read(name, fallback, rule, UnaryOperator.identity());
+  }
+
+  /// Likewise for a variable that may hold a credential.
+  ///
+  /// @param redact turns its text into what may be logged
+  <T> T read(String name, String fallback, Rule<T> rule, UnaryOperator<String> redact) {
     String given = environment.getOrDefault(name, "");
     String text = given.isEmpty() ? fallback : given;
-    effective.put(name, text);
+    effective.put(name, redact.apply(text));
     try {
       return rule.parse(text);
     } catch (BadValue bad) {
-      problems.add(problem(name, given, bad));
+      problems.add(problem(name, redact.apply(given), bad));
       return parseFallback(name, fallback, rule);
     }
   }

@@ -158,6 +158,10 @@ class ChartTest {
             pod(),
             pod("/volumes/0/secret/secretName"),
             "s"),
+        env(
+            "controllerManager.manager.env.prometheusHeaders.X-Scope-OrgID=gpu",
+            "PROMETHEUS_HEADERS",
+            "X-Scope-OrgID: gpu"),
         env("imagePullSecret=pull", "IMAGE_PULL_SECRET", "pull"),
         env("webhook.enable=false", "ENABLE_WEBHOOKS", "false"),
         env("webhook.secretName=s", "WEBHOOK_SECRET_NAME", "s"),

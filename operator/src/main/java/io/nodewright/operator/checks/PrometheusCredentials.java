@@ -1,0 +1,64 @@
+package io.nodewright.operator.checks;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/// The content of the mounted Secret. A key that it lacks is empty.
+final class PrometheusCredentials {
+  private final String token;
+  private final String username;
+  private final String password;
+  private final ClientTls tls;
+
+  private PrometheusCredentials(Path directory) throws IOException {
+    token = file(directory, "token");
+    username = file(directory, "username");
+    password = file(directory, "password");
+    tls =
+        new ClientTls(
+            file(directory, "ca.crt"), file(directory, "tls.crt"), file(directory, "tls.key"));
+  }
+
+  static PrometheusCredentials read(Path directory) throws IOException {
+    PrometheusCredentials credentials = new PrometheusCredentials(directory);
+    if (!credentials.token.matches("\\p{Graph}*")) {
+      // The HTTP client's own error would quote the token.
+      throw new IOException("the token contains spaces or non-ASCII characters");
+    }
+    return credentials;
+  }
+
+  /// The value of the `Authorization` header. A token takes precedence over a password.
+  Optional<String> authorization() {
+    if (!token.isEmpty()) {
+      return Optional.of("Bearer " + token);
+    }
+    return Optional.of(basic()).filter(basic -> !basic.isEmpty()).map(basic -> "Basic " + basic);
+  }
+
+  ClientTls tls() {
+    return tls;
+  }
+
+  /// What must never appear in a message.
+  List<String> secrets() {
+    return List.of(token, password, basic());
+  }
+
+  private String basic() {
+    return username.isEmpty() && password.isEmpty()
+        ? ""
+        : Base64.getEncoder()
+            .encodeToString((username + ":" + password).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String file(Path directory, String name) throws IOException {
+    Path file = directory.resolve(name);
+    return Files.exists(file) ? Files.readString(file).strip() : "";
+  }
+}
