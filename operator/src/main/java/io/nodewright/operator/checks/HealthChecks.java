@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// The operator's [HealthProbe]. Results are shortened because they are stored in a status.
 public record HealthChecks(PrometheusSettings prometheus) implements HealthProbe {
-  private static final int MAX_NODE_FAILURE = 120;
+  private static final int MAX_NODE_FAILURE = 256;
   private static final int MAX_FAILURE = 500;
 
   @Override

@@ -1,88 +1,104 @@
 package io.nodewright.operator.checks;
 
-import dev.cel.bundle.Cel;
-import dev.cel.bundle.CelFactory;
+import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.CelErrorCode;
 import dev.cel.common.CelException;
-import dev.cel.common.CelOptions;
-import dev.cel.common.ast.CelExpr;
-import dev.cel.common.types.MapType;
-import dev.cel.common.types.SimpleType;
-import dev.cel.common.values.CelByteString;
-import dev.cel.parser.CelStandardMacro;
-import dev.cel.runtime.CelEvaluationListener;
 import dev.cel.runtime.CelRuntime;
 import io.fabric8.kubernetes.api.model.Node;
-import java.util.Collection;
+import io.nodewright.controller.publish.Utf8;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Compiles and evaluates CEL expressions over a Node. CEL is loaded on first use of this class.
 public final class NodeExpressions {
-  private static final int MAX_COST = 1_000_000;
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.USE_LONG_FOR_INTS).build();
-
-  private static final Cel CEL =
-      CelFactory.plannerCelBuilder()
-          .setOptions(
-              CelOptions.current()
-                  .comprehensionMaxIterations(10_000)
-                  .maxRegexProgramSize(1_000)
-                  .maxParseRecursionDepth(32)
-                  .enableHeterogeneousNumericComparisons(true)
-                  .build())
-          .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
-          .addVar("node", MapType.create(SimpleType.STRING, SimpleType.DYN))
-          .setResultType(SimpleType.BOOL)
-          .build();
+  /// Leaves room in a failure for the values that were read.
+  private static final int MAX_ERROR = 150;
 
   private static final int MAX_CACHED = 256;
-  private static final Map<String, CelRuntime.Program> PROGRAMS = new ConcurrentHashMap<>();
+  private static final Map<String, Compilation> COMPILED = new ConcurrentHashMap<>();
+
+  private sealed interface Compilation {}
+
+  private record Valid(CelRuntime.Program program, Trace.Plan plan) implements Compilation {}
+
+  private record Invalid(String problem) implements Compilation {}
 
   private NodeExpressions() {}
 
   /// Why the expression does not compile; empty if it does.
   public static Optional<String> validate(String expression) {
-    try {
-      compile(expression);
-      return Optional.empty();
-    } catch (CelException e) {
-      return Optional.of("invalid CEL expression: " + firstLine(e));
-    }
+    return switch (compilation(expression)) {
+      case Valid _ -> Optional.empty();
+      case Invalid(var problem) -> Optional.of(problem);
+    };
   }
 
-  /// Why the expression is not true of the node; empty if it is.
+  /// Why the expression is not true of the node, with the values that it read; empty if it is true.
   static Optional<String> evaluate(String expression, Node node) {
-    Cost cost = new Cost();
+    return switch (compilation(expression)) {
+      case Valid valid -> run(valid, node);
+      case Invalid(var problem) -> Optional.of(problem);
+    };
+  }
+
+  private static Compilation compilation(String expression) {
+    if (COMPILED.size() >= MAX_CACHED && !COMPILED.containsKey(expression)) {
+      COMPILED.clear();
+    }
+    return COMPILED.computeIfAbsent(expression, NodeExpressions::compile);
+  }
+
+  private static Compilation compile(String expression) {
     try {
-      Object result =
-          compile(expression)
-              .trace(Map.of("node", JSON.readValue(JSON.writeValueAsBytes(node), Map.class)), cost);
-      if (result instanceof Boolean passed) {
-        return passed ? Optional.empty() : Optional.of("the expression is false");
-      }
-      return Optional.of("the result is not a boolean");
-    } catch (CelException | IllegalStateException e) {
-      return Optional.of(firstLine(e));
+      CelAbstractSyntaxTree parsed = NodeEnvironment.CEL.parse(expression).getAst();
+      CelAbstractSyntaxTree checked = TypeCheck.run(parsed);
+      // The checked tree is not run: it was rewritten for the checker, and a Node is a map at run
+      // time.
+      CelAbstractSyntaxTree runnable = ListFunctions.bindSearches(parsed, checked);
+      return new Valid(NodeEnvironment.CEL.createProgram(runnable), Trace.Plan.of(runnable));
+    } catch (CelException e) {
+      return new Invalid("invalid CEL expression: " + firstLine(e));
     }
   }
 
-  private static CelRuntime.Program compile(String expression) throws CelException {
-    CelRuntime.Program program = PROGRAMS.get(expression);
-    if (program == null) {
-      var parsed = CEL.parse(expression).getAst();
-      // The checked tree is not run: it binds int(dynamicMap['key']) to the wrong overload.
-      var _ = CEL.check(parsed).getAst();
-      program = CEL.createProgram(parsed);
-      if (PROGRAMS.size() >= MAX_CACHED) {
-        PROGRAMS.clear();
+  private static Optional<String> run(Valid expression, Node node) {
+    Reads reads = new Reads();
+    Trace trace = new Trace(expression.plan(), reads);
+    try {
+      Object result = expression.program().trace(Map.of("node", reads.track(node)), trace);
+      trace.throwIfStopped();
+      if (!(result instanceof Boolean passed)) {
+        return Optional.of(failure("the result is not a boolean", reads));
       }
-      PROGRAMS.put(expression, program);
+      return passed
+          ? Optional.empty()
+          : Optional.of(reads.describe().orElse("the expression is false"));
+    } catch (CelException | Trace.Stopped e) {
+      return Optional.of(
+          trace.stopReason().map(why -> failure(why, reads)).orElseGet(() -> explain(e, reads)));
     }
-    return program;
+  }
+
+  private static String explain(Exception error, Reads reads) {
+    String text = firstLine(error).replaceFirst("^evaluation error( at \\d+)?: ", "");
+    CelErrorCode code =
+        error instanceof CelException cel ? cel.getErrorCode() : CelErrorCode.INTERNAL_ERROR;
+    if (code == CelErrorCode.ATTRIBUTE_NOT_FOUND) {
+      return reads.anyMissing()
+          ? reads.describe().orElse(text)
+          : failure("no such key: " + text, reads);
+    }
+    return failure(
+        text.startsWith("For input string")
+            ? text.replace("For input string", "not a plain number")
+                + " (use quantity() for a value with a suffix)"
+            : text,
+        reads);
+  }
+
+  private static String failure(String error, Reads reads) {
+    return Utf8.shorten(error, MAX_ERROR) + reads.describe().map(read -> "; " + read).orElse("");
   }
 
   private static String firstLine(Exception e) {
@@ -92,32 +108,5 @@ public final class NodeExpressions {
         .orElse("")
         .replace("ERROR: ", "")
         .replace("<input>:", "");
-  }
-
-  /// Charges for the size of each computed value. CEL's iteration limit alone would let a short
-  /// expression double a string until the heap is full.
-  private static final class Cost implements CelEvaluationListener {
-    private long total;
-
-    @Override
-    public void callback(CelExpr expression, Object value) {
-      switch (expression.getKind()) {
-        case IDENT, SELECT -> {}
-        default -> charge(value);
-      }
-    }
-
-    private void charge(Object value) {
-      switch (value) {
-        case String text -> total += text.length();
-        case CelByteString bytes -> total += bytes.size();
-        case Collection<?> items -> items.forEach(this::charge);
-        case Map<?, ?> map -> map.values().forEach(this::charge);
-        default -> {}
-      }
-      if (++total > MAX_COST) {
-        throw new IllegalStateException("the expression exceeds the cost limit of " + MAX_COST);
-      }
-    }
   }
 }

@@ -1,0 +1,169 @@
+package io.nodewright.operator.checks;
+
+import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.ast.CelConstant;
+import dev.cel.common.ast.CelExpr;
+import dev.cel.common.ast.CelExpr.CelCall;
+import dev.cel.common.ast.CelExpr.CelComprehension;
+import dev.cel.common.ast.CelExpr.ExprKind.Kind;
+import dev.cel.common.navigation.CelNavigableAst;
+import dev.cel.common.navigation.CelNavigableExpr;
+import dev.cel.runtime.CelEvaluationListener;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Follows one evaluation. It enforces the cost limit, stops comparisons that escaped the type
+/// check, and notes which element decided a macro.
+final class Trace implements CelEvaluationListener {
+
+  /// Where a listener has to act. CEL reports only results, so a call is about to run when its last
+  /// operand has one.
+  record Plan(Map<Long, CelCall> callsByLastOperand, Map<Long, CelComprehension> loopsByStep) {
+    static Plan of(CelAbstractSyntaxTree tree) {
+      Map<Long, CelCall> calls = new HashMap<>();
+      Map<Long, CelComprehension> loops = new HashMap<>();
+      for (CelExpr expr :
+          CelNavigableAst.fromAst(tree).getRoot().allNodes().map(CelNavigableExpr::expr).toList()) {
+        if (expr.getKind() == Kind.CALL) {
+          operands(expr.call())
+              .reduce((_, next) -> next)
+              .ifPresent(last -> calls.put(last.id(), expr.call()));
+        } else if (expr.getKind() == Kind.COMPREHENSION) {
+          loops.put(expr.comprehension().loopStep().id(), expr.comprehension());
+        }
+      }
+      return new Plan(Map.copyOf(calls), Map.copyOf(loops));
+    }
+  }
+
+  /// Ends the evaluation.
+  static final class Stopped extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private Stopped(String reason) {
+      super(reason, null, false, false);
+    }
+  }
+
+  private final Plan plan;
+  private final Reads reads;
+  private final Map<Long, Object> results = new HashMap<>();
+  private final Map<String, Object> variables = new HashMap<>();
+
+  /// By the ID of a loop's step, the variables that its latest iteration used.
+  private final Map<Long, Map<String, Object>> iterations = new HashMap<>();
+
+  private long cost;
+  private String stopReason = "";
+
+  Trace(Plan plan, Reads reads) {
+    this.plan = plan;
+    this.reads = reads;
+  }
+
+  @Override
+  public void callback(CelExpr expr, Object value) {
+    throwIfStopped();
+    results.put(expr.id(), value);
+    charge(Cost.ofResult(expr, value));
+    if (expr.getKind() == Kind.IDENT) {
+      variables.put(expr.ident().name(), value);
+    } else if (expr.getKind() == Kind.COMPREHENSION) {
+      afterLoop(expr.comprehension(), value);
+    }
+    CelComprehension loop = plan.loopsByStep().get(expr.id());
+    if (loop != null) {
+      afterIteration(loop);
+    }
+    CelCall call = plan.callsByLastOperand().get(expr.id());
+    if (call != null) {
+      beforeCall(call);
+    }
+  }
+
+  /// `||` and `&&` can absorb an error, so a stop is repeated until the evaluation has ended.
+  void throwIfStopped() {
+    if (!stopReason.isEmpty()) {
+      throw new Stopped(stopReason);
+    }
+  }
+
+  Optional<String> stopReason() {
+    return Optional.of(stopReason).filter(reason -> !reason.isEmpty());
+  }
+
+  private void beforeCall(CelCall call) {
+    // A namespace, such as the sets of sets.contains(), is a target without a result.
+    List<Object> operands =
+        operands(call).map(operand -> results.get(operand.id())).filter(Objects::nonNull).toList();
+    charge(Cost.ofCall(call.function(), operands));
+    if (operands.size() == 2
+        && (call.function().equals("_==_") || call.function().equals("_!=_"))) {
+      requireSameType(operands.get(0), operands.get(1));
+      requireSameType(operands.get(1), operands.get(0));
+    }
+  }
+
+  /// A computed field name or `dyn()` hides a type, and `"0" != 0` would be true.
+  private void requireSameType(Object left, Object right) {
+    if (!(left instanceof String text)) {
+      return;
+    }
+    if (right instanceof Number && QuantityFunctions.parse(text).isPresent()) {
+      stop("cannot compare the string " + Reads.quote(text) + " with a number");
+    }
+    if (right instanceof Boolean
+        && Stream.of("true", "false", "unknown").anyMatch(text::equalsIgnoreCase)) {
+      stop("cannot compare the string " + Reads.quote(text) + " with a boolean");
+    }
+  }
+
+  private void afterIteration(CelComprehension loop) {
+    Map<String, Object> used = new HashMap<>();
+    for (String name : List.of(loop.iterVar(), loop.iterVar2())) {
+      Optional.ofNullable(variables.remove(name)).ifPresent(value -> used.put(name, value));
+    }
+    iterations.put(loop.loopStep().id(), used);
+  }
+
+  /// `all` and `exists` end at the first element that changes their initial result.
+  private void afterLoop(CelComprehension loop, Object result) {
+    Map<String, Object> used = iterations.remove(loop.loopStep().id());
+    CelExpr initial = loop.accuInit();
+    if (used == null
+        || initial.getKind() != Kind.CONSTANT
+        || initial.constant().getKind() != CelConstant.Kind.BOOLEAN_VALUE
+        || result.equals(initial.constant().booleanValue())) {
+      return;
+    }
+    @Nullable Object key = used.get(loop.iterVar());
+    @Nullable Object value = used.get(loop.iterVar2());
+    if (value != null && results.get(loop.iterRange().id()) instanceof Reads.Tracked map) {
+      map.noteEntry(key, value);
+    } else {
+      reads.noteVariable(loop.iterVar2(), value);
+      reads.noteVariable(loop.iterVar(), key);
+    }
+  }
+
+  private void charge(long price) {
+    cost += price;
+    if (cost > Cost.LIMIT) {
+      stop("the expression exceeds the cost limit of " + Cost.LIMIT);
+    }
+  }
+
+  private void stop(String reason) {
+    stopReason = reason;
+    throw new Stopped(reason);
+  }
+
+  private static Stream<CelExpr> operands(CelCall call) {
+    return Stream.concat(call.target().stream(), call.args().stream());
+  }
+}
