@@ -53,7 +53,7 @@ groups:
           runbook: docs/operations/alerts.md#nodewrightnotprogressing
       - alert: NodeWrightMaintenanceHeld
         expr: |
-          sum by (nodewright_name) (nodewright_waiting_nodes{reason=~"MaintenanceBudget|MaintenanceTopology|MaintenanceHealthCheck|InvalidMaintenancePolicy"}) > 0
+          sum by (nodewright_name) (nodewright_waiting_nodes{reason=~"MaintenanceBudget|MaintenanceTopology|MaintenanceHealthCheck|MaintenanceControlPlane|InvalidMaintenancePolicy|MaintenancePolicyUnreadable|HealthCheckFailing|OtherNodeUnhealthy"}) > 0
           unless on (nodewright_name) changes(nodewright_package_stage_count[1h]) > 0
         for: 1h
         labels:

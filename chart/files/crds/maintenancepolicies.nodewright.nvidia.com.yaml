@@ -28,7 +28,7 @@ spec:
                         minLength: 1
                         maxLength: 63
                       node:
-                        description: CEL expression over the variable node. A returned node keeps its slot until it is true.
+                        description: CEL expression over the variable node. A returned node is not complete until it is true.
                         type: string
                         maxLength: 2048
                       prometheus:
@@ -49,11 +49,15 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
+                healthTimeout:
+                  description: "How long a returned node may be NotReady or fail a node check before it is erroring, such as 15m. Unset or 0s waits indefinitely."
+                  type: string
+                  maxLength: 64
                 maxUnavailable:
                   anyOf:
                     - type: integer
                     - type: string
-                  description: "How many selected nodes may be cordoned, NotReady or holding a slot: a count, or a percentage that is rounded down to at least one node. 0 and 0% allow none."
+                  description: "How many selected nodes may be cordoned, NotReady, being removed or holding a slot: a count, or a percentage that is rounded down to at least one node. 0 and 0% allow none."
                   x-kubernetes-int-or-string: true
                   maximum: 1000000
                   minimum: 0
@@ -104,6 +108,12 @@ spec:
                   required:
                     - key
                   type: object
+                uncordon:
+                  description: "When a node is uncordoned: AfterWork (the default), or AfterHealthy, once its node checks pass on data from after its reboot."
+                  type: string
+                  enum:
+                    - AfterWork
+                    - AfterHealthy
                 windows:
                   description: When disruptions may start. Unset or empty means at any time.
                   items:
@@ -162,6 +172,11 @@ spec:
                   description: spec.maxUnavailable as a number of nodes.
                   format: int32
                   type: integer
+                nextOpenings:
+                  description: When the next three windows open.
+                  items:
+                    type: string
+                  type: array
                 nextWindow:
                   description: When the next window opens. Omitted while one is open.
                   type: string
@@ -175,9 +190,15 @@ spec:
                 slots:
                   additionalProperties:
                     properties:
+                      controlPlane:
+                        description: Whether the node is part of the control plane.
+                        type: boolean
                       disrupted:
                         description: "Whether stages have run, so that the node must prove healthy."
                         type: boolean
+                      domain:
+                        description: The node's value of spec.topology.key.
+                        type: string
                       message:
                         description: Why the node is unhealthy.
                         type: string
@@ -185,7 +206,7 @@ spec:
                         description: The NodeWright that used the slot last.
                         type: string
                       phase:
-                        description: "Claimed, Working, Revoked, Unhealthy or Soaking."
+                        description: "Claimed, Working, Revoked, Unhealthy, Soaking or Missing."
                         type: string
                       since:
                         description: When the phase began.
@@ -200,7 +221,7 @@ spec:
                   description: Sequence number of each NodeWright's latest claim. The lowest is served next.
                   type: object
                 unavailableNodes:
-                  description: "Selected nodes that are cordoned, NotReady or holding a slot."
+                  description: "Selected nodes that are cordoned, NotReady, being removed or holding a slot."
                   format: int32
                   type: integer
               type: object

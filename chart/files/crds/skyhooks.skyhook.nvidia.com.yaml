@@ -95,6 +95,16 @@ spec:
                           message: "is not a duration; use e.g. 90s, 10m or 1h30m"
                         - rule: "!self.startsWith('-') || !self.matches('[1-9]')"
                           message: drainConfig.timeout must be greater than or equal to 0
+                    volumeDetachTimeout:
+                      description: How long a reboot waits for the volumes of evicted pods to detach. Unset means 2m; 0s does not wait.
+                      type: string
+                      maxLength: 64
+                      x-kubernetes-validations:
+                        - rule: "self.matches('^[+-]?(0|(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$')"
+                          messageExpression: "'\"' + self + '\" is not a duration; use e.g. 90s, 10m or 1h30m'"
+                          message: "is not a duration; use e.g. 90s, 10m or 1h30m"
+                        - rule: "!self.startsWith('-') || !self.matches('[1-9]')"
+                          message: drainConfig.volumeDetachTimeout must be greater than or equal to 0
                   type: object
                 interruptionBudget:
                   description: How many nodes may be in progress at once. Set either count or percent. Defaults to all selected nodes.

@@ -177,6 +177,16 @@ schema:
           - rule: "!self.startsWith('-') || !self.matches('[1-9]')"
             message: drainConfig.gracePeriod must be greater than or equal to 0
 
+    - at: [spec.drainConfig.volumeDetachTimeout]
+      add:
+        maxLength: 64
+        x-kubernetes-validations:
+          - rule: "self.matches('^[+-]?(0|(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h))+)$')"
+            messageExpression: "'\"' + self + '\" is not a duration; use e.g. 90s, 10m or 1h30m'"
+            message: is not a duration; use e.g. 90s, 10m or 1h30m
+          - rule: "!self.startsWith('-') || !self.matches('[1-9]')"
+            message: drainConfig.volumeDetachTimeout must be greater than or equal to 0
+
     - at: [spec.packages.*.stageTimeout] # V26, V18
       add:
         maxLength: 64
@@ -497,8 +507,11 @@ schema:
     - at: [spec.maxUnavailable]
       add: {minimum: 0}
 
-    - at: [spec.maxUnavailable, spec.soak, "spec.windows[].duration", "spec.windows[].timeZone"]
+    - at: [spec.maxUnavailable, spec.soak, spec.healthTimeout, "spec.windows[].duration", "spec.windows[].timeZone"]
       add: {maxLength: 64}
+
+    - at: [spec.uncordon]
+      add: {enum: [AfterWork, AfterHealthy]}
 
     - at: [spec.topology.key]
       add: {maxLength: 317}

@@ -80,6 +80,9 @@ public final class Keys {
   /// separated by commas.
   public static final String UNVERIFIED = PREFIX + "unverified";
 
+  /// Label of the ConfigMaps that record which MaintenancePolicies the operator has seen.
+  public static final String POLICY_MARKER = PREFIX + "policy-marker";
+
   /// Label: leave this node alone; only [#TRUE] switches it on.
   public static final String IGNORE = PREFIX + "ignore";
 

@@ -47,6 +47,7 @@ class KeysTest {
       nodewright.nvidia.com/package
       nodewright.nvidia.com/packages
       nodewright.nvidia.com/pause
+      nodewright.nvidia.com/policy-marker
       nodewright.nvidia.com/rebooted_
       nodewright.nvidia.com/resource-id
       nodewright.nvidia.com/restart-allowance

@@ -3,30 +3,17 @@ package io.nodewright.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.Keys;
-import io.nodewright.api.maintenance.MaintenancePolicies;
-import io.nodewright.api.resource.NodeWrightViews;
-import io.nodewright.api.v1alpha1.MaintenancePolicy;
-import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.Absent;
-import io.nodewright.engine.maintenance.MaintenanceStatus;
-import io.nodewright.engine.status.HeldNodes;
-import io.nodewright.engine.status.PublishedStatus;
-import io.nodewright.engine.status.Status;
 import io.nodewright.sandbox.ChartRelease;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
-import io.nodewright.sandbox.process.Await;
-import io.nodewright.sandbox.process.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,9 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,11 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// MaintenancePolicies under the chart's RBAC and webhooks. Each test has a node pool of its own.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class MaintenancePolicyTest {
-  private Sandbox sandbox;
-  private OperatorProcess operator;
+class MaintenancePolicyTest extends PolicySandbox {
+
   private String prometheusAddress;
-  private int usedNodes;
 
   /// The operator starts without the CRD, as after an image-only upgrade, and must pick it up
   /// later.
@@ -74,15 +56,6 @@ class MaintenancePolicyTest {
     awaitComplete("no-crd");
     assertContains(Files.readString(operator.log()), "MaintenancePolicies cannot be listed");
     sandbox.installKinds();
-  }
-
-  @AfterAll
-  void stop() {
-    try (var _ = sandbox) {
-      if (operator != null) {
-        operator.kill();
-      }
-    }
   }
 
   @Test
@@ -165,19 +138,6 @@ class MaintenancePolicyTest {
   }
 
   @Test
-  void aReturnedNodeKeepsItsSlotUntilItsCheckPasses() throws IOException {
-    policy(
-        "gpu",
-        "maxUnavailable: 50%, soak: 1s, healthChecks: [{name: gpus, node: has(node.metadata.labels.ok)}]");
-    reboot("gpu", "gpu", 2);
-    awaitHeld("gpu", "(gpus: the expression is false)");
-    assertContains(
-        kubectl("get", "maintenancepolicies", "gpu"), "MaintenanceBudget", "(gpu, Unhealthy)");
-    kubectl("label", "nodes", "--selector=pool=gpu", "ok=true");
-    awaitComplete("gpu");
-  }
-
-  @Test
   void admissionNamesEachBadFieldWithAnExample() {
     var error =
         assertThrows(
@@ -205,110 +165,6 @@ class MaintenancePolicyTest {
   private static String window(Instant opens) {
     return "windows: [{schedule: '%1$tM %1$tH * * *', duration: 1h}]"
         .formatted(opens.atZone(ZoneOffset.UTC));
-  }
-
-  private void policy(String pool, String spec) {
-    sandbox.apply(
-        """
-        apiVersion: nodewright.nvidia.com/v1alpha1
-        kind: MaintenancePolicy
-        metadata: {name: %1$s}
-        spec: {nodeSelector: {matchLabels: {pool: %1$s}}, %2$s}
-        """
-            .formatted(pool, spec));
-    await("the policy has a status", () -> !status(pool).conditions().isEmpty());
-  }
-
-  private void reboot(String name, String pool, int nodes) {
-    for (int i = 0; i < nodes; i++) {
-      sandbox
-          .client()
-          .nodes()
-          .withName("hollow-" + usedNodes++)
-          .patch(
-              PatchContext.of(PatchType.JSON_MERGE),
-              "{\"metadata\":{\"labels\":{\"pool\":\"%s\",\"owner\":\"%s\"}}}"
-                  .formatted(pool, name));
-    }
-    sandbox.apply(
-        """
-        apiVersion: nodewright.nvidia.com/v1alpha1
-        kind: NodeWright
-        metadata: {name: %1$s}
-        spec:
-          nodeSelectors: {matchLabels: {owner: %1$s}}
-          packages: {kernel: {version: 1.0.0, image: example/kernel, interrupt: {type: reboot}}}
-        """
-            .formatted(name));
-  }
-
-  private MaintenanceStatus status(String policy) {
-    return MaintenancePolicies.view(
-            sandbox.client().resources(MaintenancePolicy.class).withName(policy).require())
-        .status();
-  }
-
-  private PublishedStatus rollout(String name) {
-    return NodeWrightViews.of(sandbox.client().resources(NodeWright.class).withName(name).require())
-        .status();
-  }
-
-  private void awaitComplete(String name) {
-    await(
-        name + " is complete",
-        () ->
-            rollout(name).status() == Status.COMPLETE
-                && !rollout(name).completeNodes().equals("0/0"));
-  }
-
-  private void awaitHeld(String name, String cause) {
-    await(
-        name + " is held: " + cause,
-        () ->
-            HeldNodes.of(rollout(name)).waits().stream()
-                .anyMatch(wait -> wait.message().contains(cause)));
-  }
-
-  private void awaitEvent(String reason, String note) {
-    await(
-        "event " + reason,
-        () ->
-            sandbox
-                .client()
-                .v1()
-                .events()
-                .inNamespace("default")
-                .withField("reason", reason)
-                .list()
-                .getItems()
-                .stream()
-                .anyMatch(event -> event.getMessage().contains(note)));
-  }
-
-  private static void await(String what, BooleanSupplier holds) {
-    Await.until(what, Duration.ofMinutes(3), Duration.ofSeconds(1), holds);
-  }
-
-  private String plugin(String command) {
-    Transcript result =
-        Transcript.of(
-            Map.of("KUBECONFIG", sandbox.kubeconfig().toString()), command.split(" ", -1));
-    return result.out() + result.err();
-  }
-
-  private String kubectl(String... arguments) throws IOException {
-    ProcessBuilder kubectl =
-        new ProcessBuilder(
-            sandbox.options().provideBinaries().resolve("kubectl").toString(),
-            "--kubeconfig=" + sandbox.kubeconfig(),
-            "--cache-dir=" + sandbox.folder().resolve("kubectl"));
-    kubectl.command().addAll(List.of(arguments));
-    return Commands.run(kubectl);
-  }
-
-  private static void assertContains(String text, String... parts) {
-
-    assertTrue(Stream.of(parts).allMatch(text::contains), text);
   }
 
   /// Records how many nodes are cordoned after each new cordon.

@@ -363,7 +363,7 @@ class MigrationTest {
           "\"configUpdates\":{\"boot\":[\"grub.conf\"]}");
       assertContains(
           Conversion.annotation(cluster.node("hollow-3"), Keys.nodeState(name)),
-          "\"changedKeys\":[\"grub.conf\"]");
+          "\"changedKeys\":\"grub.conf\"");
     }
     assertContains(cluster.nodeWright("halted").path("status").toString(), "\"shouldStop\":true");
     assertEquals(0, cluster.jobs(Keys.NAME, "halted"));

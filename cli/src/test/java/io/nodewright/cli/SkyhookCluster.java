@@ -1,8 +1,8 @@
 package io.nodewright.cli;
 
-import io.nodewright.api.legacy.LegacyKeys;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
+import io.nodewright.api.legacy.LegacyKeys;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.value.Absent;
 import io.nodewright.sandbox.ChartRelease;

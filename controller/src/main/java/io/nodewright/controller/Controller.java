@@ -84,7 +84,7 @@ public final class Controller {
         new ActionPerformer(
             api, scheduler, caches, pods, refusals, settings.jobs(), statuses, events);
     runner = new ActionRunner(performer, scheduler, queue, hooks::internalError);
-    policies = new MaintenancePolicyCache(api, scheduler, fence::term, this::enqueueAll);
+    policies = new MaintenancePolicyCache(api, scheduler, namespace, fence::term, this::enqueueAll);
     SnapshotReader reader = new SnapshotReader(settings.engine(), caches, pods, policies);
     maintenance =
         new MaintenanceLoop(

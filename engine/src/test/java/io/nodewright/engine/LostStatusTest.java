@@ -81,15 +81,15 @@ class LostStatusTest {
     fleet.losePolicyStatus("policy").settle().wait(SOAK).settle();
     assertEquals(List.of(), fleet.cordoned());
     assertEquals(List.of("n2"), fleet.health("policy", HealthFacts.PASSING).settle().cordoned());
-    assertEquals(List.of(), fleet.view("n1").marks().unverified());
+    assertEquals(Map.of(), fleet.view("n1").verifications());
   }
 
   @Test
-  void aSoakStartsOver() {
+  void aSoakContinues() {
     fleet.maintenance(aPolicy("policy").soak(SOAK).build()).nodeWright(rebooting()).runToTheEnd();
     fleet.wait(SOAK.minusMinutes(1)).losePolicyStatus("policy").settle();
-    assertEquals(List.of(), fleet.wait(Duration.ofMinutes(2)).settle().cordoned());
-    assertEquals(List.of("n2"), fleet.wait(SOAK).settle().cordoned());
+    assertEquals(List.of(), fleet.wait(Duration.ofSeconds(45)).settle().cordoned());
+    assertEquals(List.of("n2"), fleet.wait(Duration.ofSeconds(15)).settle().cordoned());
   }
 
   @Test

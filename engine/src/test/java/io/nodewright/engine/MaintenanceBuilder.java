@@ -18,10 +18,12 @@ import java.util.stream.Stream;
 final class MaintenanceBuilder {
   private final String name;
   private LabelSelector selector = LabelSelector.EVERYTHING;
-  private int maxUnavailable = 1;
+  private Budget maxUnavailable = new Budget.Count(1);
   private String topologyKey = "";
   private List<Window> windows = List.of();
   private Duration soak = Duration.ZERO;
+  private Duration healthTimeout = Duration.ZERO;
+  private boolean afterHealthy;
   private List<String> problems = List.of();
   private PolicyOverride override = PolicyOverride.NONE;
 
@@ -34,7 +36,7 @@ final class MaintenanceBuilder {
   }
 
   MaintenanceBuilder maxUnavailable(int nodes) {
-    maxUnavailable = nodes;
+    maxUnavailable = new Budget.Count(nodes);
     return this;
   }
 
@@ -67,6 +69,21 @@ final class MaintenanceBuilder {
     return this;
   }
 
+  MaintenanceBuilder unlimited() {
+    maxUnavailable = new Budget.Unset();
+    return this;
+  }
+
+  MaintenanceBuilder healthTimeout(Duration time) {
+    healthTimeout = time;
+    return this;
+  }
+
+  MaintenanceBuilder uncordonAfterHealthy() {
+    afterHealthy = true;
+    return this;
+  }
+
   MaintenanceBuilder invalid(String problem) {
     problems = List.of(problem);
     return this;
@@ -85,13 +102,15 @@ final class MaintenanceBuilder {
         1,
         new Guardrails(
             selector,
-            new Budget.Count(maxUnavailable),
+            maxUnavailable,
             topologyKey,
             1,
             windows,
             soak,
             new TreeMap<>(),
-            new TreeMap<>()),
+            new TreeMap<>(),
+            healthTimeout,
+            afterHealthy),
         problems,
         override,
         MaintenanceStatus.NONE);

@@ -1,7 +1,6 @@
 package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.START;
-import static io.nodewright.engine.Fixtures.aNode;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static io.nodewright.engine.MaintenanceBuilder.aPolicy;
@@ -32,37 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MaintenanceRulesTest {
-  private static final Duration HOUR = Duration.ofHours(1);
+class MaintenanceRulesTest extends PolicyFleet {
+
   private static final Instant LATER = START.plus(HOUR);
-
-  private final TestFleet fleet =
-      new TestFleet()
-          .node(aNode("n1").label("zone", "a"))
-          .node(aNode("n2").label("zone", "b"))
-          .node(aNode("n3").label("zone", "a"))
-          .node(aNode("n4").label("zone", "b"));
-
-  private static Fixtures.PackageBuilder kernel() {
-    return aPackage("kernel", "1.0.0").interrupt(Interrupt.Type.REBOOT);
-  }
-
-  private static Fixtures.NodeWrightBuilder rebooting(String name) {
-    return aNodeWright(name).with(kernel());
-  }
-
-  private TestFleet start(MaintenanceBuilder policy) {
-    return fleet.maintenance(policy.build()).nodeWright(rebooting("nw")).settle();
-  }
-
-  private void assertCordoned(String... nodes) {
-    assertEquals(List.of(nodes), fleet.settle().cordoned());
-  }
-
-  private void assertHeld(String text) {
-    String message = fleet.condition("nw", "NodesHeld").orElseThrow().message();
-    assertTrue(message.contains(text), message);
-  }
 
   @Test
   void nodeWrightsTakeTurns() {
@@ -198,7 +169,7 @@ class MaintenanceRulesTest {
         .health("p", new HealthFacts("", new TreeMap<>(Map.of("n1", "no GPUs"))))
         .wait(HOUR)
         .settle();
-    assertHeld("n1 (no GPUs)");
+    assertHeld("node n1 fails a health check of MaintenancePolicy p: no GPUs");
     fleet.health("p", HealthFacts.PASSING).settle().wait(HOUR.minusMinutes(1));
     assertCordoned();
     fleet.wait(Duration.ofMinutes(1));
@@ -284,7 +255,7 @@ class MaintenanceRulesTest {
 
   @Test
   void slotsDoNotOutliveTheirNodeOrNodeWright() {
-    start(aPolicy("p")).deleteNode("n1").settle();
+    start(aPolicy("p")).deleteNode("n1").settle().wait(HOUR).settle();
     assertEquals(Set.of("n2"), fleet.slots("p").keySet());
     fleet.delete("nw").runToTheEnd().wait(HOUR);
     assertCordoned();

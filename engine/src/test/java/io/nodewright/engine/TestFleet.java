@@ -25,6 +25,8 @@ import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.ConfigMapView;
@@ -34,8 +36,10 @@ import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.MetadataView;
 import io.nodewright.engine.snapshot.NodeMarks;
 import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.NodeTeardown;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.Parsed;
 import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Condition;
@@ -169,7 +173,16 @@ public final class TestFleet {
   }
 
   SortedMap<String, MaintenanceSlot> slots(String policy) {
-    return Objects.requireNonNull(maintenance.get(policy)).status().slots();
+    return policyStatus(policy).slots();
+  }
+
+  MaintenanceStatus policyStatus(String policy) {
+    return Objects.requireNonNull(maintenance.get(policy)).status();
+  }
+
+  TestFleet withoutMaintenance(String policy) {
+    maintenance.remove(policy);
+    return this;
   }
 
   public TestFleet withoutPolicy(String name) {
@@ -624,8 +637,38 @@ public final class TestFleet {
   }
 
   public TestFleet change(String node, UnaryOperator<NodeView> change) {
-    nodes.put(node, change.apply(view(node)));
+    NodeView before = view(node);
+    nodes.put(node, reporting(change.apply(before), before.ready(), before.teardown()));
     return this;
+  }
+
+  TestFleet ready(String node, boolean ready) {
+    nodes.put(node, reporting(view(node), ready, view(node).teardown()));
+    return this;
+  }
+
+  TestFleet teardown(String node, NodeTeardown teardown) {
+    nodes.put(node, reporting(view(node), view(node).ready(), teardown));
+    return this;
+  }
+
+  private static NodeView reporting(NodeView v, boolean ready, NodeTeardown teardown) {
+    return new NodeView(
+        v.name(),
+        v.uid(),
+        v.resourceVersion(),
+        v.labels(),
+        v.taints(),
+        v.unschedulable(),
+        v.persistentCordon(),
+        v.untouched(),
+        v.ignored(),
+        v.bootId(),
+        v.records(),
+        v.conditions(),
+        v.marks(),
+        ready,
+        teardown);
   }
 
   public TestFleet relabel(String node, String key, String value) {
@@ -831,7 +874,10 @@ public final class TestFleet {
           change(seen.name(), view -> tainted(view, taint)).ownTaint(seen.name(), true);
       case Action.SetNodeConditions(NodeView seen, String nodeWright, var wanted) ->
           nodes.computeIfPresent(
-              seen.name(), (_, view) -> withConditions(view, nodeWright, wanted));
+              seen.name(),
+              (_, view) ->
+                  reporting(
+                      withConditions(view, nodeWright, wanted), view.ready(), view.teardown()));
       case Action.WriteNodeMetadata(NodeView seen, NodeWrightView owner, String packages) ->
           metadata.put(
               owner.name() + "-" + seen.name(),
@@ -1071,7 +1117,8 @@ public final class TestFleet {
         && !view.cordon(patch.nodeWright()).equals(patch.seen().cordon(patch.nodeWright()))) {
       throw new AssertionError("released on stale facts: " + patch);
     }
-    nodes.put(view.name(), withRecord(view, patch.nodeWright(), record));
+    NodeView patched = withRecord(view, patch.nodeWright(), record);
+    change(view.name(), _ -> patched);
     patch.edits().forEach(edit -> schedule(view.name(), edit));
   }
 
@@ -1155,8 +1202,16 @@ public final class TestFleet {
                 m.unverified()));
   }
 
-  private void unverified(String node, List<String> policies) {
-    marks(node, m -> new NodeMarks(m.cordonClaims(), m.ownTaint(), m.scaleDown(), policies));
+  private void unverified(String node, SortedMap<String, Verification> policies) {
+    String text = policies.isEmpty() ? NodeRecord.ABSENT : policies.toString();
+    marks(
+        node,
+        m ->
+            new NodeMarks(
+                m.cordonClaims(),
+                m.ownTaint(),
+                m.scaleDown(),
+                new Parsed<>(text, ByName.copyOf(policies))));
   }
 
   private TestFleet marks(String node, UnaryOperator<NodeMarks> edit) {

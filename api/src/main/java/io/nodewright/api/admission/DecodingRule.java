@@ -19,6 +19,7 @@ final class DecodingRule implements NodeWrightRule {
     if (drain != null) {
       duration("spec.drainConfig.timeout", drain.timeout(), found);
       duration("spec.drainConfig.gracePeriod", drain.gracePeriod(), found);
+      duration("spec.drainConfig.volumeDetachTimeout", drain.volumeDetachTimeout(), found);
     }
     write.packages().forEach((name, each) -> ofPackage("spec.packages." + name, each, found));
     return found;

@@ -60,7 +60,10 @@ public final class MaintenancePolicies {
             summary(status.slots()),
             slots,
             status.turns(),
-            status.conditions().stream().map(Conditions::write).toList()));
+            status.conditions().stream().map(Conditions::write).toList(),
+            status.nextOpenings().isEmpty()
+                ? null
+                : status.nextOpenings().stream().map(Times::text).toList()));
   }
 
   private static String summary(SortedMap<String, MaintenanceSlot> slots) {
@@ -83,7 +86,9 @@ public final class MaintenancePolicies {
         slot.phase().word(),
         Times.text(slot.since()),
         slot.disrupted(),
-        slot.message().isEmpty() ? null : slot.message());
+        slot.message().isEmpty() ? null : slot.message(),
+        slot.location().domain().isEmpty() ? null : slot.location().domain(),
+        slot.location().controlPlane() ? Boolean.TRUE : null);
   }
 
   private static MaintenanceStatus read(@Nullable MaintenancePolicyStatus stored) {
@@ -99,7 +104,10 @@ public final class MaintenancePolicies {
         Absent.number(stored.unavailableNodes(), 0),
         Absent.number(stored.maxUnavailable(), 0),
         Times.parse(stored.nextWindow()).orElse(Instant.MAX),
-        Absent.list(stored.conditions()).stream().map(Conditions::read).toList());
+        Absent.list(stored.conditions()).stream().map(Conditions::read).toList(),
+        Absent.list(stored.nextOpenings()).stream()
+            .flatMap(each -> Times.parse(each).stream())
+            .toList());
   }
 
   /// A phase from a newer release still counts against the budget, but permits nothing.
@@ -112,6 +120,8 @@ public final class MaintenancePolicies {
             .orElse(Phase.REVOKED),
         Times.parse(stored.since()).orElse(Instant.EPOCH),
         Absent.flag(stored.disrupted(), true),
-        Absent.text(stored.message()));
+        Absent.text(stored.message()),
+        new MaintenanceSlot.Location(
+            Absent.text(stored.domain()), Absent.flag(stored.controlPlane(), false)));
   }
 }

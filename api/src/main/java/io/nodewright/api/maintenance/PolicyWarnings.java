@@ -31,7 +31,7 @@ public final class PolicyWarnings {
             "spec.windows[%d].schedule: opens on days that match either the day of month or the day of week; next on %s (%s); for the first Saturday, use * and SAT#1"
                 .formatted(
                     i,
-                    Openings.after(List.of(window), now).stream()
+                    Window.nextOpenings(List.of(window), now).stream()
                         .map(OPENING.withZone(cron.zone())::format)
                         .collect(Collectors.joining(", ")),
                     cron.zone()));
@@ -39,7 +39,8 @@ public final class PolicyWarnings {
     }
     if (spec.soak().isPositive()
         && spec.maxUnavailable() instanceof Budget.Unset
-        && spec.topologyKey().isEmpty()) {
+        && spec.topologyKey().isEmpty()
+        && spec.healthTimeout().isZero()) {
       found.add(
           "spec.soak: a soaking node holds no other node without maxUnavailable or topology; set maxUnavailable, for example to 1");
     }

@@ -69,9 +69,11 @@ final class SpecDecoder {
         topology == null ? 1 : Absent.number(topology.maxDomains(), 1),
         // An incomplete list of windows could end drains that are allowed.
         windows.size() == storedWindows.size() ? windows : List.of(),
-        soak(Absent.text(spec.soak())),
+        duration("soak", Absent.text(spec.soak())),
         expressions,
-        queries);
+        queries,
+        duration("healthTimeout", Absent.text(spec.healthTimeout())),
+        afterHealthy(Absent.text(spec.uncordon())));
   }
 
   /// An invalid selector could have meant any node.
@@ -100,12 +102,19 @@ final class SpecDecoder {
     return percent == 0 ? new Budget.Count(0) : new Budget.Percent(percent);
   }
 
-  private Duration soak(String text) {
-    Optional<Duration> soak = Durations.parse(text).filter(each -> !each.isNegative());
-    if (soak.isEmpty() && !text.isEmpty()) {
-      reject("soak", text, "a duration of 0s or more", "10m");
+  private Duration duration(String path, String text) {
+    Optional<Duration> duration = Durations.parse(text).filter(each -> !each.isNegative());
+    if (duration.isEmpty() && !text.isEmpty()) {
+      reject(path, text, "a duration of 0s or more", "10m");
     }
-    return soak.orElse(Duration.ZERO);
+    return duration.orElse(Duration.ZERO);
+  }
+
+  private boolean afterHealthy(String uncordon) {
+    if (!List.of("", "AfterWork", "AfterHealthy").contains(uncordon)) {
+      reject("uncordon", uncordon, "AfterWork or AfterHealthy", "AfterHealthy");
+    }
+    return uncordon.equals("AfterHealthy");
   }
 
   private Optional<Window> window(String path, MaintenancePolicySpec.MaintenanceWindow stored) {
@@ -124,7 +133,7 @@ final class SpecDecoder {
           new CronSchedule(
               Absent.text(stored.schedule()), known ? ZoneId.of(zone) : ZoneOffset.UTC);
       return duration.filter(_ -> known).map(length -> new Window(schedule, length));
-    } catch (RuntimeException e) { // cron-utils throws several types for malformed input
+    } catch (IllegalArgumentException e) {
       reject(
           path + ".schedule",
           stored.schedule(),

@@ -8,6 +8,7 @@ import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.RolloutRecord;
@@ -45,13 +46,13 @@ public final class NodePatches {
   ///   one from which somebody took it, and what they took away is not written back
   public static Optional<JsonPatch> ofUnannotated(PatchNode action) {
     return CarriedKeys.of(action.seen().record(action.nodeWright())).annotated()
-            || !action.seen().marks().unverified().isEmpty()
+            || action.seen().marks().unverified().present()
         ? Optional.empty()
         : Optional.of(patch(action, true));
   }
 
   /// The patch that sets only the node's `unverified` annotation.
-  public static JsonPatch unverified(NodeView seen, List<String> policies) {
+  public static JsonPatch unverified(NodeView seen, SortedMap<String, Verification> policies) {
     List<PatchOperation> operations = new ArrayList<>();
     operations.add(new PatchOperation.Test(JsonPatch.pointer("metadata", "uid"), seen.uid()));
     unverified(seen, policies, false, operations, operations);
@@ -159,20 +160,16 @@ public final class NodePatches {
 
   private static void unverified(
       NodeView seen,
-      List<String> policies,
+      SortedMap<String, Verification> policies,
       boolean unannotated,
       List<PatchOperation> tests,
       List<PatchOperation> changes) {
     String path = JsonPatch.pointer("metadata", ANNOTATIONS, Keys.UNVERIFIED);
-    String old = joined(seen.marks().unverified());
+    String old = seen.marks().unverified().text();
     if (!unannotated) {
       tests.add(test(path, old));
     }
-    changes.add(change(path, old, joined(policies)));
-  }
-
-  private static String joined(List<String> names) {
-    return names.isEmpty() ? NodeRecord.ABSENT : String.join(",", names);
+    changes.add(change(path, old, Verifications.write(policies)));
   }
 
   private static void cordon(

@@ -12,6 +12,7 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.NodeMarks;
 import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.NodeTeardown;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeView.NodeConditions;
 import java.time.Instant;
@@ -76,7 +77,25 @@ public final class NodeViews {
         marks(meta),
         status != null
             && Absent.list(status.getConditions()).stream()
-                .anyMatch(each -> "Ready".equals(each.getType()) && holds(each)));
+                .anyMatch(each -> "Ready".equals(each.getType()) && holds(each)),
+        teardown(node));
+  }
+
+  private static NodeTeardown teardown(Node node) {
+    boolean deleting = node.getMetadata().getDeletionTimestamp() != null;
+    NodeStatus status = node.getStatus();
+    if (status == null
+        || node.getSpec() == null
+        || !Absent.flag(node.getSpec().getUnschedulable(), false)) {
+      return deleting ? new NodeTeardown(true, List.of(), List.of()) : NodeTeardown.NONE;
+    }
+    return new NodeTeardown(
+        deleting,
+        Absent.list(status.getVolumesAttached()).stream()
+            .map(each -> Absent.text(each.getName()))
+            .sorted()
+            .toList(),
+        Absent.list(status.getVolumesInUse()).stream().sorted().toList());
   }
 
   private static NodeMarks marks(ObjectMeta meta) {
@@ -86,9 +105,7 @@ public final class NodeViews {
             CordonClaims.of(meta),
             annotations.containsKey(Keys.OWN_TAINT),
             ScaleDownGuards.read(annotations),
-            annotations.containsKey(Keys.UNVERIFIED)
-                ? List.of(annotations.get(Keys.UNVERIFIED).split(",", -1))
-                : List.of());
+            Verifications.read(annotations.get(Keys.UNVERIFIED)));
     return marks.equals(NodeMarks.NONE) ? NodeMarks.NONE : marks;
   }
 

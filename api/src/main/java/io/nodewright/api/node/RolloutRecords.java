@@ -1,8 +1,10 @@
 package io.nodewright.api.node;
 
 import io.nodewright.api.value.Times;
+import io.nodewright.engine.snapshot.DrainRecord;
 import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.snapshot.RolloutRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.SortedMap;
@@ -42,9 +44,24 @@ public final class RolloutRecords {
     return new RolloutRecord(
         orders,
         json.path("orderKept").booleanValue(false),
-        Times.parse(json.path("batch").stringValue("")).orElse(Instant.EPOCH),
+        time(json.path("batch")),
         json.path("disrupting").booleanValue(false),
-        json.path("bootID").stringValue(""));
+        json.path("bootID").stringValue(""),
+        readDrain(json.path("drain")));
+  }
+
+  private static DrainRecord readDrain(JsonNode json) {
+    return json.isObject()
+        ? new DrainRecord(
+            json.path("serving").booleanValue(false),
+            time(json.path("suspended")),
+            Duration.ofSeconds(Math.max(0, json.path("seconds").intValue(0))),
+            time(json.path("volumesSince")))
+        : DrainRecord.NONE;
+  }
+
+  private static Instant time(JsonNode json) {
+    return Times.parse(json.stringValue("")).orElse(Instant.EPOCH);
   }
 
   /// Writes the annotation, without the members that have their default.
@@ -72,6 +89,22 @@ public final class RolloutRecords {
     if (!record.bootId().isEmpty()) {
       json.put("bootID", record.bootId());
     }
+    if (!record.drain().equals(DrainRecord.NONE)) {
+      write(record.drain(), json.putObject("drain"));
+    }
     return JSON.writeValueAsString(json);
+  }
+
+  private static void write(DrainRecord drain, ObjectNode json) {
+    if (drain.serving()) {
+      json.put("serving", true);
+    }
+    if (drain.wasSuspended()) {
+      json.put("suspended", Times.text(drain.suspended()))
+          .put("seconds", drain.elapsed().toSeconds());
+    }
+    if (!drain.volumesSince().equals(Instant.EPOCH)) {
+      json.put("volumesSince", Times.text(drain.volumesSince()));
+    }
   }
 }

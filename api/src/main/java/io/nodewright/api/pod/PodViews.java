@@ -59,7 +59,20 @@ public final class PodViews {
                     due ->
                         new PodView.Termination(
                             due, List.copyOf(Absent.list(meta.getFinalizers()))))
-                .orElse(PodView.Termination.NONE)));
+                .orElse(PodView.Termination.NONE),
+            claims(meta, spec)));
+  }
+
+  private static List<String> claims(ObjectMeta meta, PodSpec spec) {
+    return Absent.list(spec.getVolumes()).stream()
+        .filter(each -> each.getPersistentVolumeClaim() != null || each.getEphemeral() != null)
+        .map(
+            each ->
+                each.getEphemeral() != null
+                    ? meta.getName() + "-" + each.getName()
+                    : each.getPersistentVolumeClaim().getClaimName())
+        .map(name -> meta.getNamespace() + "/" + name)
+        .toList();
   }
 
   private static boolean finished(PodStatus status) {

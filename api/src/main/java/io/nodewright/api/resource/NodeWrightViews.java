@@ -142,6 +142,9 @@ public final class NodeWrightViews {
         Absent.flag(stored.force(), true),
         Absent.flag(stored.ignoreDaemonSets(), true),
         problems.duration("spec.drainConfig.timeout", stored.timeout()).orElse(Duration.ZERO),
-        problems.duration("spec.drainConfig.gracePeriod", stored.gracePeriod()).orElse(OWN_GRACE));
+        problems.duration("spec.drainConfig.gracePeriod", stored.gracePeriod()).orElse(OWN_GRACE),
+        problems
+            .duration("spec.drainConfig.volumeDetachTimeout", stored.volumeDetachTimeout())
+            .orElse(DrainSettings.DEFAULTS.volumeDetachTimeout()));
   }
 }

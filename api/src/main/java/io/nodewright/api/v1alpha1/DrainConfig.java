@@ -28,4 +28,20 @@ public record DrainConfig(
     @JsonPropertyDescription(
             "Overrides the termination grace period of evicted pods, such as 30s. 0s"
                 + " terminates them immediately.")
-        @Nullable String gracePeriod) {}
+        @Nullable String gracePeriod,
+    @JsonPropertyDescription(
+            "How long a reboot waits for the volumes of evicted pods to detach. Unset means 2m;"
+                + " 0s does not wait.")
+        @Nullable String volumeDetachTimeout) {
+
+  /// A config without `volumeDetachTimeout`.
+  public DrainConfig(
+      @Nullable Boolean disableEviction,
+      @Nullable Boolean deleteEmptyDirData,
+      @Nullable Boolean force,
+      @Nullable Boolean ignoreDaemonSets,
+      @Nullable String timeout,
+      @Nullable String gracePeriod) {
+    this(disableEviction, deleteEmptyDirData, force, ignoreDaemonSets, timeout, gracePeriod, null);
+  }
+}

@@ -15,7 +15,7 @@ public record MaintenancePolicySpec(
     @JsonPropertyDescription("Nodes that the policy governs. Unset or empty selects all nodes.")
         @Nullable LabelSelector nodeSelector,
     @JsonPropertyDescription(
-            "How many selected nodes may be cordoned, NotReady or holding a slot: a count, or a"
+            "How many selected nodes may be cordoned, NotReady, being removed or holding a slot: a count, or a"
                 + " percentage that is rounded down to at least one node. 0 and 0% allow none.")
         @Nullable IntOrString maxUnavailable,
     @JsonPropertyDescription("Limits how many failure domains are disrupted at once.")
@@ -26,7 +26,26 @@ public record MaintenancePolicySpec(
             "How long a returned node must stay healthy before its slot is freed, such as 10m.")
         @Nullable String soak,
     @JsonPropertyDescription("Checks that must pass. Each sets either node or prometheus.")
-        @Nullable List<HealthCheck> healthChecks) {
+        @Nullable List<HealthCheck> healthChecks,
+    @JsonPropertyDescription(
+            "How long a returned node may be NotReady or fail a node check before it is erroring,"
+                + " such as 15m. Unset or 0s waits indefinitely.")
+        @Nullable String healthTimeout,
+    @JsonPropertyDescription(
+            "When a node is uncordoned: AfterWork (the default), or AfterHealthy, once its node"
+                + " checks pass on data from after its reboot.")
+        @Nullable String uncordon) {
+
+  /// A spec without `healthTimeout` and `uncordon`.
+  public MaintenancePolicySpec(
+      @Nullable LabelSelector nodeSelector,
+      @Nullable IntOrString maxUnavailable,
+      @Nullable Topology topology,
+      @Nullable List<MaintenanceWindow> windows,
+      @Nullable String soak,
+      @Nullable List<HealthCheck> healthChecks) {
+    this(nodeSelector, maxUnavailable, topology, windows, soak, healthChecks, null, null);
+  }
 
   /// `spec.topology`.
   @Stored
@@ -53,7 +72,7 @@ public record MaintenancePolicySpec(
   public record HealthCheck(
       @JsonPropertyDescription("Identifies the check in messages.") @Required @Nullable String name,
       @JsonPropertyDescription(
-              "CEL expression over the variable node. A returned node keeps its slot until it is true.")
+              "CEL expression over the variable node. A returned node is not complete until it is true.")
           @Nullable String node,
       @JsonPropertyDescription("A query to the Prometheus server in the operator's settings.")
           @Nullable PrometheusCheck prometheus) {}

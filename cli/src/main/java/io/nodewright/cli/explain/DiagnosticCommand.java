@@ -51,8 +51,15 @@ public final class DiagnosticCommand {
           MAINTENANCE_BUDGET,
           MAINTENANCE_TOPOLOGY,
           MAINTENANCE_HEALTH,
-          MAINTENANCE_POLICY_INVALID ->
+          MAINTENANCE_POLICY_INVALID,
+          MAINTENANCE_POLICY_UNREADABLE,
+          MAINTENANCE_CONTROL_PLANE,
+          OTHER_NODE_UNHEALTHY,
+          DRAIN_POSTPONED ->
           "kubectl get maintenancepolicies -o wide";
+      case HEALTH_CHECK_PENDING, HEALTH_CHECK_FAILING, HEALTH_CHECK_TIMED_OUT ->
+          "kubectl describe node " + node;
+      case WAITS_FOR_VOLUMES -> "kubectl get volumeattachments";
       case POLICY_MISSING -> "kubectl get deploymentpolicies";
       default -> resource;
     };

@@ -47,7 +47,8 @@ final class Forecast {
           Reason.WAITS_FOR_ORDER,
           Reason.MAINTENANCE_WINDOW,
           Reason.MAINTENANCE_BUDGET,
-          Reason.MAINTENANCE_TOPOLOGY);
+          Reason.MAINTENANCE_TOPOLOGY,
+          Reason.MAINTENANCE_CONTROL_PLANE);
 
   private final Engine engine = new Engine();
   private final PlanMemory memory = new PlanMemory();
@@ -169,7 +170,11 @@ final class Forecast {
 
   private boolean advanceClock() {
     Optional<Instant> opening = cluster.maintenance().nextOpening();
-    boolean waiting = latest.values().stream().anyMatch(each -> !each.slotsWanted().isEmpty());
+    boolean waiting =
+        latest.values().stream().anyMatch(each -> !each.slotsWanted().isEmpty())
+            || cluster.nodes().all().values().stream()
+                .flatMap(node -> node.verifications().values().stream())
+                .anyMatch(each -> each.terms().holdBatch());
     if (opening.isEmpty() || !waiting || ++jumpsWithoutJob > MAX_CLOCK_JUMPS) {
       return false;
     }

@@ -61,6 +61,11 @@ final class MaintenanceModel {
       }
       String subject = "Health checks of MaintenancePolicy " + policy.name();
       notices.skip(subject, "assumed to pass");
+      policy
+          .status()
+          .condition(MaintenanceStatus.CHECKS_PASS)
+          .filter(each -> !each.holds())
+          .ifPresent(each -> notices.warn(subject + ": " + each.message()));
       if (!policy.status().healthFailure().isEmpty()) {
         notices.warn(subject + " hold disruptions now: " + policy.status().healthFailure());
       }
@@ -84,6 +89,7 @@ final class MaintenanceModel {
             .anyMatch(
                 phase ->
                     phase == MaintenanceSlot.Phase.SOAKING
-                        || phase == MaintenanceSlot.Phase.REVOKED);
+                        || phase == MaintenanceSlot.Phase.REVOKED
+                        || phase == MaintenanceSlot.Phase.MISSING);
   }
 }

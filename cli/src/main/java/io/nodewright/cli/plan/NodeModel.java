@@ -35,6 +35,9 @@ final class NodeModel {
   void add(Node node) {
     // Most of a Node's size. Field managers matter only for an existing cordon.
     node.getStatus().setImages(List.of());
+    // Volumes are assumed to detach with their pods.
+    node.getStatus().setVolumesAttached(List.of());
+    node.getStatus().setVolumesInUse(List.of());
     if (!Absent.flag(node.getSpec().getUnschedulable(), false)) {
       node.getMetadata().setManagedFields(List.of());
     }

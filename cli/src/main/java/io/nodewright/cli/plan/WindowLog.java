@@ -1,6 +1,5 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.api.maintenance.Openings;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.Window;
@@ -51,7 +50,7 @@ final class WindowLog {
             policy ->
                 new Plan.NextWindows(
                     policy.name(),
-                    Openings.after(policy.spec().windows(), now).stream()
+                    Window.nextOpenings(policy.spec().windows(), now).stream()
                         .map(Times::text)
                         .toList()))
         .toList();

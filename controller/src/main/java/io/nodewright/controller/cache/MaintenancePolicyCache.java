@@ -12,10 +12,13 @@ import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.names.ByName;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -23,12 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Caches MaintenancePolicies. After an image-only upgrade their CRD and RBAC rules are missing, so
-/// the watch starts only once a list has succeeded.
+/// the watch starts only once a list has succeeded. A watch does not show that the permission was
+/// lost, so the list is repeated; while it is forbidden, the known policies hold every node.
 public final class MaintenancePolicyCache {
   private static final Logger LOG = LoggerFactory.getLogger(MaintenancePolicyCache.class);
   private static final Query<MaintenancePolicy> ALL = Query.all(MaintenancePolicy.class);
-  private static final Duration RETRY = Duration.ofSeconds(10);
-  private static final Set<Integer> NOT_INSTALLED = Set.of(403, 404);
+  private static final Duration RETRY = Duration.ofSeconds(15);
+  private static final int FORBIDDEN = 403;
+  private static final int NOT_FOUND = 404;
 
   private final KubeApi api;
   private final Scheduler scheduler;
@@ -38,11 +43,17 @@ public final class MaintenancePolicyCache {
   private final TrimmedCache<MaintenancePolicy, MaintenancePolicyView> cache;
   private final AtomicLong listedInTerm = new AtomicLong(-1);
   private final AtomicBoolean watching = new AtomicBoolean();
+  private final SeenPolicies seen;
 
+  /// Replaces the cache's views unless it is empty.
+  private volatile SortedMap<String, MaintenancePolicyView> unreadable = ByName.empty();
+
+  /// @param namespace the operator's
   /// @param term the current leadership term
   /// @param changed called after any change, including our own writes
   public MaintenancePolicyCache(
-      KubeApi api, Scheduler scheduler, LongSupplier term, Runnable changed) {
+      KubeApi api, Scheduler scheduler, String namespace, LongSupplier term, Runnable changed) {
+    seen = new SeenPolicies(api, namespace);
     this.api = api;
     this.scheduler = scheduler;
     this.term = term;
@@ -65,11 +76,13 @@ public final class MaintenancePolicyCache {
 
   /// The policies by name.
   public SortedMap<String, MaintenancePolicyView> views() {
-    return cache.views();
+    SortedMap<String, MaintenancePolicyView> held = unreadable;
+    return held.isEmpty() ? cache.views() : held;
   }
 
   /// Stores a view's status by compare-and-swap, and caches the response.
   public void writeStatus(MaintenancePolicyView policy) {
+    seen.mark(policy);
     cache.answered(
         api.patch(ref(policy).status(), PatchType.JSON, MaintenancePolicies.statusPatch(policy)));
   }
@@ -87,27 +100,60 @@ public final class MaintenancePolicyCache {
     if (inTerm != term.getAsLong()) {
       return;
     }
+    SortedMap<String, MaintenancePolicyView> before = unreadable;
     try {
-      api.list(ALL).forEach(cache::answered);
-      if (watching.compareAndSet(false, true)) {
-        api.watch(ALL, cache, cache::listed);
+      // While the watch runs, a list only tests the permission.
+      boolean watched = synced() && watching.get() && before.isEmpty();
+      if (!watched || !cache.views().isEmpty()) {
+        listAndWatch(!watched);
       }
+      unreadable = ByName.empty();
     } catch (KubernetesClientException e) {
-      if (!NOT_INSTALLED.contains(e.getCode())) {
+      if (e.getCode() != FORBIDDEN && e.getCode() != NOT_FOUND) {
         throw e;
       }
-      if (!synced()) {
-        LOG.atWarn()
-            .addKeyValue("error", Failure.of(e).message())
-            .log(
-                "MaintenancePolicies cannot be listed and are not enforced;"
-                    + " run helm upgrade to install their CRD and RBAC rules");
+      unreadable = e.getCode() == FORBIDDEN ? known(Failure.of(e).message()) : ByName.empty();
+      if (!synced() || !unreadable.keySet().equals(before.keySet())) {
+        warn(e);
       }
-      scheduler.after(RETRY, () -> liveReads.submit(() -> list(inTerm)));
     }
-    if (listedInTerm.getAndAccumulate(inTerm, Math::max) < inTerm) {
+    scheduler.after(RETRY, () -> liveReads.submit(() -> list(inTerm)));
+    if (listedInTerm.getAndAccumulate(inTerm, Math::max) < inTerm || !unreadable.equals(before)) {
       changed.run();
     }
+  }
+
+  private void listAndWatch(boolean store) {
+    List<MaintenancePolicy> listed = api.list(ALL);
+    if (store) {
+      listed.forEach(cache::answered);
+    }
+    if (watching.compareAndSet(false, true)) {
+      api.watch(ALL, cache, cache::listed);
+    }
+    if (!synced() && !listed.isEmpty()) {
+      seen.read();
+    }
+    cache.views().values().forEach(seen::mark);
+  }
+
+  private SortedMap<String, MaintenancePolicyView> known(String error) {
+    SortedSet<String> names = seen.read();
+    cache.views().values().stream()
+        .filter(each -> !seen.wasMarked(each))
+        .forEach(each -> names.add(each.name()));
+    SortedMap<String, MaintenancePolicyView> views = new TreeMap<>();
+    names.forEach(name -> views.put(name, MaintenancePolicyView.unreadable(name, error)));
+    return views.equals(unreadable) ? unreadable : ByName.copyOf(views);
+  }
+
+  private void warn(KubernetesClientException e) {
+    LOG.atWarn()
+        .addKeyValue("error", Failure.of(e).message())
+        .log(
+            unreadable.isEmpty()
+                ? "MaintenancePolicies cannot be listed and are not enforced; run helm upgrade to install their CRD and RBAC rules"
+                : "MaintenancePolicies can no longer be listed, so no node is disrupted; run helm upgrade to restore the RBAC rules");
   }
 
   private final class Changes implements TrimmedCache.Listener<MaintenancePolicyView> {

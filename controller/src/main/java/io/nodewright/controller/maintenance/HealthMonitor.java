@@ -15,6 +15,7 @@ import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.drain.CordonFacts;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Duration;
@@ -48,6 +49,7 @@ public final class HealthMonitor {
   /// By node, then by policy.
   private final Map<String, Map<String, String>> nodeFailures = new ConcurrentSkipListMap<>();
 
+  private final CheckTrials trials;
   private long lastPoll;
 
   /// @param queue is woken if a live read was ahead of the watch
@@ -58,6 +60,7 @@ public final class HealthMonitor {
     this.scheduler = scheduler;
     this.caches = caches;
     this.probe = probe;
+    this.trials = new CheckTrials(api, scheduler, probe);
     lastPoll = scheduler.nanoTime();
   }
 
@@ -66,7 +69,9 @@ public final class HealthMonitor {
   }
 
   /// Repeats the checks that are due.
-  void poll(Collection<MaintenancePolicyView> policies) throws InterruptedException {
+  void poll(FleetSnapshot seen) throws InterruptedException {
+    Collection<MaintenancePolicyView> policies = seen.maintenancePolicies().values();
+    trials.run(seen);
     boolean due = !untilDue().isPositive();
     if (due) {
       queryFailures.clear();
@@ -107,7 +112,7 @@ public final class HealthMonitor {
   /// Stores which policies a node has yet to pass, if it is still marked as `seen` was.
   ///
   /// @return whether it was stored
-  boolean markUnverified(NodeView seen, List<String> policies) {
+  boolean markUnverified(NodeView seen, SortedMap<String, Verification> policies) {
     Ref<Node> node = Ref.node(seen.name());
     JsonPatch patch = NodePatches.unverified(seen, policies);
     try {
@@ -125,9 +130,15 @@ public final class HealthMonitor {
     }
   }
 
-  private record Availability(String uid, boolean ready, CordonFacts cordon) {
+  private record Availability(
+      String uid, boolean ready, CordonFacts cordon, String bootId, String unverified) {
     static Availability of(NodeView node) {
-      return new Availability(node.uid(), node.ready(), node.cordon(""));
+      return new Availability(
+          node.uid(),
+          node.ready(),
+          node.cordon(""),
+          node.bootId(),
+          node.marks().unverified().text());
     }
   }
 
@@ -149,9 +160,20 @@ public final class HealthMonitor {
     }
     Map<String, String> failures = new TreeMap<>();
     for (MaintenancePolicyView policy : policies) {
-      if (live.isPresent() && policy.status().slots().containsKey(name)) {
+      Optional<Verification> verification =
+          caches.nodes().view(name).map(view -> view.verifications().get(policy.name()));
+      if (live.isPresent()
+          && (verification.isPresent() || policy.status().slots().containsKey(name))) {
+        Verification.Reboot reboot =
+            verification
+                .filter(_ -> policy.spec().uncordonAfterHealthy())
+                .map(Verification::reboot)
+                .orElse(Verification.Reboot.NONE);
         firstFailure(
-                policy.spec().nodeChecks(), expression -> probe.evaluate(expression, live.get()))
+                policy.spec().nodeChecks(),
+                expression ->
+                    StaleConditions.readBy(expression, live.get(), reboot)
+                        .or(() -> probe.evaluate(expression, live.get())))
             .ifPresent(failure -> failures.put(policy.name(), failure));
       }
     }
@@ -172,7 +194,8 @@ public final class HealthMonitor {
         firstFailure(policy.spec().nodeChecks(), probe::validate)
             .or(() -> firstFailure(policy.spec().prometheusChecks(), this::queryFailure))
             .orElse(""),
-        nodes);
+        nodes,
+        trials.result(policy));
   }
 
   private Optional<String> queryFailure(String query) {

@@ -8,13 +8,11 @@ import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
-import io.nodewright.engine.action.Action;
 import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
-import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.FleetSnapshot;
-import io.nodewright.engine.status.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -124,7 +122,7 @@ public final class MaintenanceLoop {
       return BACK_OFF;
     }
     SortedMap<String, MaintenancePolicyView> checked = before.get().maintenancePolicies();
-    health.poll(checked.values());
+    health.poll(before.get());
     // Requests first: if one has ended with a cordon, the snapshot then shows that cordon.
     Map<String, List<String>> requested = new TreeMap<>(wanted);
     FleetSnapshot seen = snapshots.get().orElse(null);
@@ -151,7 +149,8 @@ public final class MaintenanceLoop {
   }
 
   /// Returns whether every node was patched.
-  private boolean mark(FleetSnapshot seen, SortedMap<String, List<String>> unverified)
+  private boolean mark(
+      FleetSnapshot seen, SortedMap<String, SortedMap<String, Verification>> unverified)
       throws InterruptedException {
     AtomicInteger failures = new AtomicInteger();
     Parallel.forEach(
@@ -160,7 +159,7 @@ public final class MaintenanceLoop {
         name -> {
           if (!health.markUnverified(
               Objects.requireNonNull(seen.nodes().get(name)),
-              unverified.getOrDefault(name, List.of()))) {
+              Objects.requireNonNull(unverified.get(name)))) {
             failures.incrementAndGet();
           }
         });
@@ -190,7 +189,7 @@ public final class MaintenanceLoop {
       throws InterruptedException {
     try {
       policies.writeStatus(update);
-      recordOverride(before, update);
+      PolicyEvents.between(before, update, scheduler.instant()).forEach(events::record);
     } catch (KubernetesClientException e) {
       Failure failure = Failure.of(e);
       (failure.kind() == Failure.Kind.REFUSED ? LOG.atWarn() : LOG.atDebug())
@@ -203,25 +202,6 @@ public final class MaintenanceLoop {
       }
       wake();
     }
-  }
-
-  private void recordOverride(MaintenancePolicyView before, MaintenancePolicyView after) {
-    Optional<String> override = override(after);
-    if (!override.equals(override(before))) {
-      events.record(
-          new Action.Event(
-              new Action.Subject.OfMaintenancePolicy(after.name(), after.uid()),
-              new Action.Subject.Nobody(),
-              override.isPresent(),
-              override.isPresent() ? "OverrideActive" : "OverrideEnded",
-              "Override",
-              override.orElse("the policy applies in full again"),
-              scheduler.instant()));
-    }
-  }
-
-  private static Optional<String> override(MaintenancePolicyView policy) {
-    return policy.status().condition(MaintenanceStatus.OVERRIDDEN).map(Condition::message);
   }
 
   /// Timers cannot be cancelled, so one is added only if it fires before the pending one.

@@ -4,6 +4,8 @@ import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.engine.status.Status;
@@ -80,12 +82,11 @@ public sealed interface NodeEdit {
   /// Sets `rollout_<nw>`; [RolloutRecord#NONE] removes it.
   record PutRollout(RolloutRecord rollout) implements NodeEdit {}
 
-  /// Sets `unverified`, which all NodeWrights share; an empty list removes it.
-  record PutUnverified(List<String> policies) implements NodeEdit {
-
-    /// Copies the names.
+  /// Sets `unverified`, which all NodeWrights share; an empty map removes it.
+  record PutUnverified(SortedMap<String, Verification> policies) implements NodeEdit {
+    /// Copies the map.
     public PutUnverified {
-      policies = List.copyOf(policies);
+      policies = ByName.copyOf(policies);
     }
   }
 

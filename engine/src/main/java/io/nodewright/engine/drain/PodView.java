@@ -23,6 +23,7 @@ import java.util.TreeMap;
 /// @param emptyDir whether it has an `emptyDir` volume
 /// @param controllerUid UID of its controller; empty if it has none
 /// @param disruptionAllowed whether its latest dry-run eviction succeeded
+/// @param claims the PersistentVolumeClaims that it mounts, as `namespace/name`
 public record PodView(
     PodRef ref,
     String node,
@@ -36,7 +37,40 @@ public record PodView(
     boolean emptyDir,
     String controllerUid,
     boolean disruptionAllowed,
-    Termination termination) {
+    Termination termination,
+    List<String> claims) {
+
+  /// A pod without claims.
+  public PodView(
+      PodRef ref,
+      String node,
+      SortedMap<String, String> labels,
+      boolean finished,
+      boolean mirror,
+      boolean staysOnCordoned,
+      boolean ofPackage,
+      Controller controller,
+      boolean terminating,
+      boolean emptyDir,
+      String controllerUid,
+      boolean disruptionAllowed,
+      Termination termination) {
+    this(
+        ref,
+        node,
+        labels,
+        finished,
+        mirror,
+        staysOnCordoned,
+        ofPackage,
+        controller,
+        terminating,
+        emptyDir,
+        controllerUid,
+        disruptionAllowed,
+        termination,
+        List.of());
+  }
 
   /// A pod's pending deletion.
   ///
@@ -88,6 +122,7 @@ public record PodView(
         labels.isEmpty()
             ? Collections.emptySortedMap()
             : Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    claims = List.copyOf(claims);
   }
 
   /// What manages a pod.
@@ -119,7 +154,8 @@ public record PodView(
         emptyDir,
         controllerUid,
         disruptionAllowed,
-        termination);
+        termination,
+        claims);
   }
 
   /// The same pod after a successful dry-run eviction.
@@ -137,16 +173,17 @@ public record PodView(
         emptyDir,
         controllerUid,
         true,
-        termination);
+        termination,
+        claims);
+  }
+
+  /// Whether it is somebody's workload, rather than part of the node.
+  public boolean workload() {
+    return !finished && !mirror && !ofPackage && controller != Controller.DAEMON_SET;
   }
 
   /// Whether it is a workload that a drain leaves running only because it tolerates the cordon.
   public boolean tolerantWorkload() {
-    return staysOnCordoned
-        && !finished
-        && !mirror
-        && !ofPackage
-        && !terminating
-        && controller != Controller.DAEMON_SET;
+    return workload() && staysOnCordoned && !terminating;
   }
 }

@@ -50,6 +50,7 @@ public final class Reconcile {
   private final List<NodeActions> nodeActions = new ArrayList<>();
   private final List<Action> own = new ArrayList<>();
   private final List<String> slotsWanted = new ArrayList<>();
+  private final SortedSet<String> podsWanted = new TreeSet<>();
   private final Verdicts.Builder verdicts;
 
   /// The parts of a decision.
@@ -92,6 +93,7 @@ public final class Reconcile {
     Batches batches = planner.admit(checks.apply(scope));
 
     slotsWanted.addAll(batches.slotsWanted(scope));
+    podsWanted.addAll(batches.podsWanted(scope));
     ConfigGates gates = new ConfigGates(context, scope);
     NodePlans plans = planner.plan(batches, startLimit, new SharedState(gates, orders), verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
@@ -142,7 +144,6 @@ public final class Reconcile {
     nodeActions.sort(
         Comparator.comparing((NodeActions each) -> !each.atWork())
             .thenComparing(NodeActions::node));
-    SortedSet<String> podsWanted = new TreeSet<>();
     SortedMap<String, String> emitted = new TreeMap<>(orders.memory());
     for (PlannedNode each : plans.individual()) {
       emitted.putAll(each.plan().told());

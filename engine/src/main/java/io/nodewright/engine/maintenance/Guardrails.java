@@ -13,6 +13,8 @@ import java.util.SortedMap;
 /// @param windows empty if disruptions may start at any time
 /// @param nodeChecks CEL expressions by check name
 /// @param prometheusChecks PromQL queries by check name
+/// @param healthTimeout how long a returned node may fail before it is erroring; zero for no limit
+/// @param uncordonAfterHealthy whether a node stays cordoned until it passes its checks
 public record Guardrails(
     LabelSelector nodeSelector,
     Budget maxUnavailable,
@@ -21,7 +23,45 @@ public record Guardrails(
     List<Window> windows,
     Duration soak,
     SortedMap<String, String> nodeChecks,
-    SortedMap<String, String> prometheusChecks) {
+    SortedMap<String, String> prometheusChecks,
+    Duration healthTimeout,
+    boolean uncordonAfterHealthy) {
+
+  /// Selects every node and limits nothing.
+  public static final Guardrails NONE =
+      new Guardrails(
+          LabelSelector.EVERYTHING,
+          new Budget.Unset(),
+          "",
+          1,
+          List.of(),
+          Duration.ZERO,
+          ByName.empty(),
+          ByName.empty());
+
+  /// A spec without `healthTimeout` and `uncordon`.
+  public Guardrails(
+      LabelSelector nodeSelector,
+      Budget maxUnavailable,
+      String topologyKey,
+      int maxDomains,
+      List<Window> windows,
+      Duration soak,
+      SortedMap<String, String> nodeChecks,
+      SortedMap<String, String> prometheusChecks) {
+    this(
+        nodeSelector,
+        maxUnavailable,
+        topologyKey,
+        maxDomains,
+        windows,
+        soak,
+        nodeChecks,
+        prometheusChecks,
+        Duration.ZERO,
+        false);
+  }
+
   /// Copies the collections.
   public Guardrails {
     windows = List.copyOf(windows);

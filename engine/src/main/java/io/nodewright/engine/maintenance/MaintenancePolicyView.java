@@ -5,6 +5,7 @@ import java.util.List;
 /// A MaintenancePolicy as it was observed.
 ///
 /// @param problems why the spec is invalid; any problem holds new disruptions
+/// @param readError why the operator may no longer list the policy; otherwise empty
 public record MaintenancePolicyView(
     String name,
     String uid,
@@ -13,7 +14,41 @@ public record MaintenancePolicyView(
     Guardrails spec,
     List<String> problems,
     PolicyOverride override,
-    MaintenanceStatus status) {
+    MaintenanceStatus status,
+    String readError) {
+
+  /// A policy that could be read.
+  public MaintenancePolicyView(
+      String name,
+      String uid,
+      String resourceVersion,
+      long generation,
+      Guardrails spec,
+      List<String> problems,
+      PolicyOverride override,
+      MaintenanceStatus status) {
+    this(name, uid, resourceVersion, generation, spec, problems, override, status, "");
+  }
+
+  /// A policy that is known to exist but cannot be read. It could select any node, so it holds all.
+  public static MaintenancePolicyView unreadable(String name, String readError) {
+    return new MaintenancePolicyView(
+        name,
+        "",
+        "",
+        0,
+        Guardrails.NONE,
+        List.of(),
+        PolicyOverride.NONE,
+        MaintenanceStatus.NONE,
+        readError);
+  }
+
+  /// Whether the spec and status are known.
+  public boolean readable() {
+    return readError.isEmpty();
+  }
+
   /// Copies the problems.
   public MaintenancePolicyView {
     problems = List.copyOf(problems);
@@ -22,6 +57,6 @@ public record MaintenancePolicyView(
   /// This policy with another status.
   public MaintenancePolicyView withStatus(MaintenanceStatus next) {
     return new MaintenancePolicyView(
-        name, uid, resourceVersion, generation, spec, problems, override, next);
+        name, uid, resourceVersion, generation, spec, problems, override, next, readError);
   }
 }

@@ -1,6 +1,7 @@
 package io.nodewright.engine.maintenance;
 
 import java.time.Instant;
+import java.util.Map;
 
 /// One node's share of a policy's budget, from before its cordon until it has proved healthy.
 ///
@@ -8,8 +9,40 @@ import java.time.Instant;
 /// @param since when the phase began
 /// @param disrupted whether stages have run, so that the node must be verified
 /// @param message why the node is unhealthy; otherwise empty
+/// @param location where the node is, which must be known after its Node is gone
 public record MaintenanceSlot(
-    String nodeWright, Phase phase, Instant since, boolean disrupted, String message) {
+    String nodeWright,
+    Phase phase,
+    Instant since,
+    boolean disrupted,
+    String message,
+    Location location) {
+
+  /// A slot whose node's location is not recorded.
+  public MaintenanceSlot(
+      String nodeWright, Phase phase, Instant since, boolean disrupted, String message) {
+    this(nodeWright, phase, since, disrupted, message, Location.UNKNOWN);
+  }
+
+  /// The limits besides `maxUnavailable` that a node counts against.
+  ///
+  /// @param domain the value of the policy's topology label; empty if there is none
+  public record Location(String domain, boolean controlPlane) {
+    /// Outside any named domain and the control plane.
+    public static final Location UNKNOWN = new Location("", false);
+
+    /// The location of a node with these labels.
+    public static Location of(Guardrails policy, Map<String, String> labels) {
+      return new Location(
+          labels.getOrDefault(policy.topologyKey(), ""), ControlPlane.isMember(labels));
+    }
+  }
+
+  /// A copy with another location.
+  public MaintenanceSlot at(Location where) {
+    return new MaintenanceSlot(nodeWright, phase, since, disrupted, message, where);
+  }
+
   /// Where a slot is in its life cycle.
   public enum Phase {
     /// The node may be cordoned and drained.
@@ -21,7 +54,9 @@ public record MaintenanceSlot(
     /// The node has returned, but is not Ready or fails a check.
     UNHEALTHY("Unhealthy"),
     /// The node has returned and is healthy.
-    SOAKING("Soaking");
+    SOAKING("Soaking"),
+    /// The Node was deleted during the work. Its machine may register again.
+    MISSING("Missing");
 
     private final String word;
 

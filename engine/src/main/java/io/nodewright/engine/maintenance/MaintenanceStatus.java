@@ -12,9 +12,10 @@ import java.util.TreeMap;
 ///
 /// @param slots by node name
 /// @param turns for each NodeWright, the sequence number of its latest claim; the lowest goes next
-/// @param unavailable selected nodes that are cordoned, are not Ready or have a slot
+/// @param unavailable selected nodes that are cordoned, not Ready or being removed, or have a slot
 /// @param maxUnavailable the limit as a number of nodes
 /// @param nextWindow [Instant#MAX] unless all windows are closed
+/// @param nextOpenings when the next few windows open
 public record MaintenanceStatus(
     SortedMap<String, MaintenanceSlot> slots,
     SortedMap<String, Long> turns,
@@ -22,7 +23,21 @@ public record MaintenanceStatus(
     int unavailable,
     int maxUnavailable,
     Instant nextWindow,
-    List<Condition> conditions) {
+    List<Condition> conditions,
+    List<Instant> nextOpenings) {
+
+  /// A status without `nextOpenings`.
+  public MaintenanceStatus(
+      SortedMap<String, MaintenanceSlot> slots,
+      SortedMap<String, Long> turns,
+      int selected,
+      int unavailable,
+      int maxUnavailable,
+      Instant nextWindow,
+      List<Condition> conditions) {
+    this(slots, turns, selected, unavailable, maxUnavailable, nextWindow, conditions, List.of());
+  }
+
   /// Keeps the status well below etcd's object size limit.
   public static final int MAX_SLOTS = 1_000;
 
@@ -35,6 +50,12 @@ public record MaintenanceStatus(
   /// Condition, present only while an override is active.
   public static final String OVERRIDDEN = "Overridden";
 
+  /// Condition: the selector matches a node, and a selected node has the topology label.
+  public static final String MATCHED = "NodesMatched";
+
+  /// Condition, present once the node checks were tried: each passes on some node.
+  public static final String CHECKS_PASS = "NodeChecksPass";
+
   /// The status of a new policy.
   public static final MaintenanceStatus NONE =
       new MaintenanceStatus(new TreeMap<>(), new TreeMap<>(), 0, 0, 0, Instant.MAX, List.of());
@@ -44,6 +65,7 @@ public record MaintenanceStatus(
     slots = ByName.copyOf(slots);
     turns = ByName.copyOf(turns);
     conditions = List.copyOf(conditions);
+    nextOpenings = List.copyOf(nextOpenings);
   }
 
   /// The condition of that type.

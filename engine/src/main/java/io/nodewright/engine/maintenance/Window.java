@@ -2,7 +2,9 @@ package io.nodewright.engine.maintenance;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A recurring period in which disruptions may start. It includes its start and excludes its end.
 public record Window(Schedule schedule, Duration duration) {
@@ -29,5 +31,20 @@ public record Window(Schedule schedule, Duration duration) {
       next = start.isBefore(next) ? start : next;
     }
     return new State(windows.isEmpty(), next);
+  }
+
+  /// The next three times at which a window starts, or fewer if there are no more.
+  public static List<Instant> nextOpenings(List<Window> windows, Instant now) {
+    return Stream.iterate(
+            now,
+            time ->
+                windows.stream()
+                    .map(each -> each.schedule.nextAfter(time))
+                    .min(Comparator.naturalOrder())
+                    .orElse(Instant.MAX))
+        .skip(1)
+        .takeWhile(time -> time.isBefore(Instant.MAX))
+        .limit(3)
+        .toList();
   }
 }

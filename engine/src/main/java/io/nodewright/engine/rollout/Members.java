@@ -82,11 +82,12 @@ final class Members {
     return kept.build();
   }
 
-  /// Makes members of the nodes that have a Job or our cordon: they hold a slot already.
+  /// Makes members of the nodes that have a Job, a pending check or our cordon: they hold a slot
+  /// already.
   void adoptWorking() {
     for (int node = 0; node < scope.size(); node++) {
       if ((scope.value(node).work() == RolloutNode.Work.JOB
-              || scope.value(node).disruption().cordoned())
+              || scope.value(node).disruption().holdsSlot())
           && scope.value(node).outcome() != Outcome.COMPLETE
           && !contains(node)) {
         adopted.add(scope.name(node));

@@ -1,19 +1,26 @@
 package io.nodewright.engine.snapshot;
 
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.names.ByName;
 import java.util.List;
+import java.util.SortedMap;
 
 /// Who owns the parts of a node that the operator shares with other controllers.
 ///
 /// @param cordonClaims other field managers that own `spec.unschedulable`, sorted
 /// @param ownTaint whether the operator added the current runtime-required taint
 /// @param scaleDown the autoscalers' do-not-remove annotations
-/// @param unverified the MaintenancePolicies whose health checks and soak the node has yet to pass
+/// @param unverified the annotation `unverified`: by MaintenancePolicy, the health checks and soak
+///   that the node has yet to pass
 public record NodeMarks(
-    List<String> cordonClaims, boolean ownTaint, ScaleDown scaleDown, List<String> unverified) {
+    List<String> cordonClaims,
+    boolean ownTaint,
+    ScaleDown scaleDown,
+    Parsed<SortedMap<String, Verification>> unverified) {
 
   /// The marks of a node that awaits no health check.
   public NodeMarks(List<String> cordonClaims, boolean ownTaint, ScaleDown scaleDown) {
-    this(cordonClaims, ownTaint, scaleDown, List.of());
+    this(cordonClaims, ownTaint, scaleDown, new Parsed<>(NodeRecord.ABSENT, ByName.empty()));
   }
 
   /// A node that nobody has marked.
@@ -22,7 +29,6 @@ public record NodeMarks(
   /// Copies the names.
   public NodeMarks {
     cordonClaims = List.copyOf(cordonClaims);
-    unverified = List.copyOf(unverified);
   }
 
   /// The annotations that keep autoscalers from removing a node.

@@ -1,6 +1,7 @@
 package io.nodewright.engine.snapshot;
 
 import io.nodewright.engine.drain.CordonFacts;
+import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Taint;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
 /// @param conditions our node conditions, by NodeWright name
 /// @param marks who owns its cordon, runtime-required taint and autoscaler annotations
 /// @param ready whether its `Ready` condition is true
+/// @param teardown whether it is being deleted, and which volumes it still has
 public record NodeView(
     String name,
     String uid,
@@ -41,7 +43,42 @@ public record NodeView(
     SortedMap<String, NodeRecord> records,
     SortedMap<String, NodeConditions> conditions,
     NodeMarks marks,
-    boolean ready) {
+    boolean ready,
+    NodeTeardown teardown) {
+
+  /// A node that is not being deleted and has no volumes.
+  public NodeView(
+      String name,
+      String uid,
+      String resourceVersion,
+      SortedMap<String, String> labels,
+      List<Taint> taints,
+      boolean unschedulable,
+      boolean persistentCordon,
+      boolean untouched,
+      boolean ignored,
+      String bootId,
+      SortedMap<String, NodeRecord> records,
+      SortedMap<String, NodeConditions> conditions,
+      NodeMarks marks,
+      boolean ready) {
+    this(
+        name,
+        uid,
+        resourceVersion,
+        labels,
+        taints,
+        unschedulable,
+        persistentCordon,
+        untouched,
+        ignored,
+        bootId,
+        records,
+        conditions,
+        marks,
+        ready,
+        NodeTeardown.NONE);
+  }
 
   /// A node that is Ready.
   public NodeView(
@@ -145,6 +182,17 @@ public record NodeView(
     return labels.getOrDefault("kubernetes.io/os", "linux").equals("linux");
   }
 
+  /// The health checks and soak that it has yet to pass, by MaintenancePolicy.
+  public SortedMap<String, Verification> verifications() {
+    return marks.unverified().value();
+  }
+
+  /// Whether that NodeWright's work on it has yet to pass a MaintenancePolicy's health checks.
+  public boolean awaitsChecks(String nodeWright) {
+    return !verifications().isEmpty()
+        && verifications().values().stream().anyMatch(each -> each.awaitedBy(nodeWright));
+  }
+
   /// Who keeps it from being scheduled, as that NodeWright sees it.
   public CordonFacts cordon(String nodeWright) {
     SortedSet<String> others = new TreeSet<>();
@@ -193,6 +241,7 @@ public record NodeView(
         && untouched == other.untouched
         && ignored == other.ignored
         && ready == other.ready
+        && teardown.equals(other.teardown)
         && bootId.equals(other.bootId)
         && records.equals(other.records)
         && conditions.equals(other.conditions)

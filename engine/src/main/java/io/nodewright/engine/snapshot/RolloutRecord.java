@@ -13,16 +13,18 @@ import java.util.TreeMap;
 /// @param batch when the node's latest batch was admitted; [Instant#EPOCH] if not recorded
 /// @param disrupting whether a stage that needs a drained node has started under the present cordon
 /// @param bootId the last boot that `REAPPLY_ON_REBOOT` has handled; otherwise empty
+/// @param drain what has to be remembered of the node's drain
 public record RolloutRecord(
     SortedMap<String, NodeOrder> orders,
     boolean orderKept,
     Instant batch,
     boolean disrupting,
-    String bootId) {
+    String bootId,
+    DrainRecord drain) {
 
   /// Nothing is recorded.
   public static final RolloutRecord NONE =
-      new RolloutRecord(ByName.empty(), false, Instant.EPOCH, false, "");
+      new RolloutRecord(ByName.empty(), false, Instant.EPOCH, false, "", DrainRecord.NONE);
 
   /// Copies the map.
   public RolloutRecord {
@@ -33,26 +35,31 @@ public record RolloutRecord(
   public RolloutRecord withOrder(String packageName, NodeOrder order) {
     SortedMap<String, NodeOrder> all = new TreeMap<>(orders);
     all.put(packageName, order);
-    return new RolloutRecord(all, false, batch, disrupting, bootId);
+    return new RolloutRecord(all, false, batch, disrupting, bootId, drain);
   }
 
   /// A copy whose numbers stay in use without the packages' records, or not.
   public RolloutRecord withOrderKept(boolean kept) {
-    return new RolloutRecord(orders, kept && !orders.isEmpty(), batch, disrupting, bootId);
+    return new RolloutRecord(orders, kept && !orders.isEmpty(), batch, disrupting, bootId, drain);
   }
 
   /// A copy with another batch.
   public RolloutRecord withBatch(Instant admitted) {
-    return new RolloutRecord(orders, orderKept, admitted, disrupting, bootId);
+    return new RolloutRecord(orders, orderKept, admitted, disrupting, bootId, drain);
   }
 
   /// A copy in which disruptive work has begun, or not.
   public RolloutRecord withDisrupting(boolean begun) {
-    return new RolloutRecord(orders, orderKept, batch, begun, bootId);
+    return new RolloutRecord(orders, orderKept, batch, begun, bootId, drain);
   }
 
   /// A copy with another boot ID.
   public RolloutRecord withBootId(String id) {
-    return new RolloutRecord(orders, orderKept, batch, disrupting, id);
+    return new RolloutRecord(orders, orderKept, batch, disrupting, id, drain);
+  }
+
+  /// A copy with another record of the drain.
+  public RolloutRecord withDrain(DrainRecord changed) {
+    return new RolloutRecord(orders, orderKept, batch, disrupting, bootId, changed);
   }
 }

@@ -42,6 +42,8 @@ public record HeldNodes(List<Verdict> waits) {
           Reason.MAINTENANCE_TOPOLOGY,
           Reason.MAINTENANCE_HEALTH,
           Reason.MAINTENANCE_POLICY_INVALID,
+          Reason.MAINTENANCE_POLICY_UNREADABLE,
+          Reason.MAINTENANCE_CONTROL_PLANE,
           Reason.ROLLOUT_STOPPED);
 
   /// Whether the status has the condition.

@@ -92,7 +92,15 @@ public record Verdict(
     MAINTENANCE_TOPOLOGY("MaintenanceTopology", Severity.HELD),
     MAINTENANCE_HEALTH("MaintenanceHealthCheck", Severity.HELD),
     MAINTENANCE_POLICY_INVALID("InvalidMaintenancePolicy", Severity.BLOCKED),
-    THROTTLED("Throttled", Severity.ROUTINE);
+    THROTTLED("Throttled", Severity.ROUTINE),
+    MAINTENANCE_POLICY_UNREADABLE("MaintenancePolicyUnreadable", Severity.BLOCKED),
+    MAINTENANCE_CONTROL_PLANE("MaintenanceControlPlane", Severity.HELD),
+    HEALTH_CHECK_PENDING("HealthCheckPending", Severity.ROUTINE),
+    HEALTH_CHECK_FAILING("HealthCheckFailing", Severity.HELD),
+    HEALTH_CHECK_TIMED_OUT("HealthCheckTimeout", Severity.FAILED),
+    OTHER_NODE_UNHEALTHY("OtherNodeUnhealthy", Severity.HELD),
+    DRAIN_POSTPONED("DrainPostponed", Severity.HELD),
+    WAITS_FOR_VOLUMES("VolumesAttached", Severity.HELD);
 
     private final String word;
     private final Severity severity;

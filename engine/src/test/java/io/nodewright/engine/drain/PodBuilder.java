@@ -22,6 +22,7 @@ public final class PodBuilder {
   private Controller controller = Controller.OTHER;
   private boolean terminating;
   private boolean emptyDir;
+  private List<String> claims = List.of();
   private PodView.Termination termination = PodView.Termination.NONE;
 
   private PodBuilder(String name) {
@@ -89,6 +90,11 @@ public final class PodBuilder {
     return terminating();
   }
 
+  public PodBuilder claiming(String claim) {
+    claims = List.of(claim);
+    return this;
+  }
+
   public PodBuilder emptyDir() {
     emptyDir = true;
     return this;
@@ -108,6 +114,7 @@ public final class PodBuilder {
         emptyDir,
         "",
         false,
-        termination);
+        termination,
+        claims);
   }
 }

@@ -30,7 +30,7 @@ record MaintenanceValidation(Function<Guardrails, List<String>> clusterWarnings,
       try {
         MaintenancePolicyView view =
             MaintenancePolicies.view(Decoding.read(request.object(), MaintenancePolicy.class));
-        problems.addAll(specProblems(view));
+        problems.addAll(specProblems(view, request.oldObject()));
         changed = view.spec();
       } catch (Decoding.Undecodable e) {
         problems.add(String.valueOf(e.getMessage()));
@@ -59,13 +59,20 @@ record MaintenanceValidation(Function<Guardrails, List<String>> clusterWarnings,
     return policy.at("/metadata/annotations").path(Keys.OVERRIDE_UNTIL).stringValue("");
   }
 
-  private static List<String> specProblems(MaintenancePolicyView view) {
+  private static List<String> specProblems(MaintenancePolicyView view, JsonNode old) {
+    // A stored expression may predate the type checks.
+    List<String> stored =
+        old.at("/spec/healthChecks")
+            .valueStream()
+            .map(each -> each.path("node").stringValue(""))
+            .toList();
     List<String> problems = new ArrayList<>(view.problems());
     view.spec()
         .nodeChecks()
         .forEach(
             (name, expression) ->
                 NodeExpressions.validate(expression)
+                    .filter(_ -> !stored.contains(expression))
                     .ifPresent(
                         problem ->
                             problems.add(

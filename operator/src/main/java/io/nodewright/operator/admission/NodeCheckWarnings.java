@@ -70,7 +70,7 @@ record NodeCheckWarnings(
 
   private static String message(String check, List<Result> results) {
     Result first = results.getFirst();
-    return "spec.healthChecks[name=%s].node: fails on %d of %d sampled nodes (%s: \"%s\"); a node keeps its slot until it passes, so correct the check unless the rollout makes it pass"
+    return "spec.healthChecks[name=%s].node: fails on %d of %d sampled nodes (%s: %s); a node is not complete until it passes, so correct the check unless the rollout makes it pass"
         .formatted(check, results.size(), results.size(), first.node(), first.failures().get(check))
         // The API server drops a warning that contains a control character.
         .replaceAll("\\p{Cc}", " ");

@@ -13,7 +13,7 @@ public record HealthChecks(PrometheusSettings prometheus) implements HealthProbe
 
   @Override
   public Optional<String> validate(String expression) {
-    return NodeExpressions.validate(expression).map(text -> Utf8.shorten(text, MAX_FAILURE));
+    return NodeExpressions.validateStored(expression).map(text -> Utf8.shorten(text, MAX_FAILURE));
   }
 
   @Override

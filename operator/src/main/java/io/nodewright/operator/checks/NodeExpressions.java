@@ -20,18 +20,27 @@ public final class NodeExpressions {
 
   private sealed interface Compilation {}
 
-  private record Valid(CelRuntime.Program program, Trace.Plan plan) implements Compilation {}
+  /// @param typeError why the expression runs without types; otherwise empty
+  private record Valid(CelRuntime.Program program, Trace.Plan plan, String typeError)
+      implements Compilation {}
 
   private record Invalid(String problem) implements Compilation {}
 
   private NodeExpressions() {}
 
-  /// Why the expression does not compile; empty if it does.
+  /// Why a new expression is rejected; empty if it is not.
   public static Optional<String> validate(String expression) {
     return switch (compilation(expression)) {
-      case Valid _ -> Optional.empty();
+      case Valid valid -> Optional.of(valid.typeError()).filter(error -> !error.isEmpty());
       case Invalid(var problem) -> Optional.of(problem);
     };
+  }
+
+  /// Why a stored expression cannot run; empty if it can.
+  static Optional<String> validateStored(String expression) {
+    return compilation(expression) instanceof Invalid(var problem)
+        ? Optional.of(problem)
+        : Optional.empty();
   }
 
   /// Why the expression is not true of the node, with the values that it read; empty if it is true.
@@ -52,14 +61,27 @@ public final class NodeExpressions {
   private static Compilation compile(String expression) {
     try {
       CelAbstractSyntaxTree parsed = NodeEnvironment.CEL.parse(expression).getAst();
-      CelAbstractSyntaxTree checked = TypeCheck.run(parsed);
-      // The checked tree is not run: it was rewritten for the checker, and a Node is a map at run
-      // time.
-      CelAbstractSyntaxTree runnable = ListFunctions.bindSearches(parsed, checked);
-      return new Valid(NodeEnvironment.CEL.createProgram(runnable), Trace.Plan.of(runnable));
+      try {
+        // The checked tree is not run: it was rewritten for the checker, and a Node is a map at run
+        // time.
+        return program(ListFunctions.bindSearches(parsed, TypeCheck.run(parsed)), "");
+      } catch (CelException e) {
+        if (!TypeCheck.passesUntyped(parsed)) {
+          throw e;
+        }
+        return program(parsed, problem(e));
+      }
     } catch (CelException e) {
-      return new Invalid("invalid CEL expression: " + firstLine(e));
+      return new Invalid(problem(e));
     }
+  }
+
+  private static Valid program(CelAbstractSyntaxTree tree, String typeError) throws CelException {
+    return new Valid(NodeEnvironment.CEL.createProgram(tree), Trace.Plan.of(tree), typeError);
+  }
+
+  private static String problem(CelException e) {
+    return "invalid CEL expression: " + firstLine(e);
   }
 
   private static Optional<String> run(Valid expression, Node node) {

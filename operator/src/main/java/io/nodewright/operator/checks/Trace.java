@@ -60,6 +60,7 @@ final class Trace implements CelEvaluationListener {
 
   private long cost;
   private String stopReason = "";
+  private String mismatch = "";
 
   Trace(Plan plan, Reads reads) {
     this.plan = plan;
@@ -94,7 +95,7 @@ final class Trace implements CelEvaluationListener {
   }
 
   Optional<String> stopReason() {
-    return Optional.of(stopReason).filter(reason -> !reason.isEmpty());
+    return Stream.of(stopReason, mismatch).filter(reason -> !reason.isEmpty()).findFirst();
   }
 
   private void beforeCall(CelCall call) {
@@ -107,6 +108,12 @@ final class Trace implements CelEvaluationListener {
       requireSameType(operands.get(0), operands.get(1));
       requireSameType(operands.get(1), operands.get(0));
     }
+    if (call.function().equals("@in")
+        && operands.size() == 2
+        && operands.get(1) instanceof List<?> items
+        && !items.contains(operands.get(0))) {
+      items.forEach(item -> requireSameType(operands.get(0), item));
+    }
   }
 
   /// A computed field name or `dyn()` hides a type, and `"0" != 0` would be true.
@@ -115,11 +122,11 @@ final class Trace implements CelEvaluationListener {
       return;
     }
     if (right instanceof Number && QuantityFunctions.parse(text).isPresent()) {
-      stop("cannot compare the string " + Reads.quote(text) + " with a number");
+      mismatch("cannot compare the string " + Reads.quote(text) + " with a number");
     }
     if (right instanceof Boolean
         && Stream.of("true", "false", "unknown").anyMatch(text::equalsIgnoreCase)) {
-      stop("cannot compare the string " + Reads.quote(text) + " with a boolean");
+      mismatch("cannot compare the string " + Reads.quote(text) + " with a boolean");
     }
   }
 
@@ -156,6 +163,12 @@ final class Trace implements CelEvaluationListener {
     if (cost > Cost.LIMIT) {
       stop("the expression exceeds the cost limit of " + Cost.LIMIT);
     }
+  }
+
+  /// An error that `||` and `&&` may absorb, since the other operand then decides by itself.
+  private void mismatch(String reason) {
+    mismatch = reason;
+    throw new Stopped(reason);
   }
 
   private void stop(String reason) {

@@ -3,6 +3,7 @@ package io.nodewright.operator.checks;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelException;
 import dev.cel.common.CelIssue;
+import dev.cel.common.CelOptions;
 import dev.cel.common.CelSource;
 import dev.cel.common.CelValidationResult;
 import dev.cel.common.ast.CelConstant;
@@ -18,6 +19,7 @@ import dev.cel.common.types.ListType;
 import dev.cel.common.types.MapType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.StructType;
+import dev.cel.compiler.CelCompilerFactory;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +69,30 @@ final class TypeCheck {
       }
     }
     return checked;
+  }
+
+  /// Whether an operator that had no types for a Node accepted the expression. A policy may have
+  /// stored it, so it still runs, and [Trace] catches its mismatched comparisons.
+  static boolean passesUntyped(CelAbstractSyntaxTree parsed) {
+    for (CelExpr expr :
+        CelNavigableAst.fromAst(parsed).getRoot().allNodes().map(CelNavigableExpr::expr).toList()) {
+      if (expr.getKind() == Kind.CALL
+          && expr.call().function().equals("matches")
+          && !expr.call().args().isEmpty()) {
+        try {
+          RegexFunctions.requireExpandable(stringLiteral(expr.call().args().getLast()).orElse(""));
+        } catch (CelException _) {
+          return false;
+        }
+      }
+    }
+    return !CelCompilerFactory.standardCelCompilerBuilder()
+        .setOptions(CelOptions.current().enableHeterogeneousNumericComparisons(true).build())
+        .addVar("node", MapType.create(SimpleType.STRING, SimpleType.DYN))
+        .setResultType(SimpleType.BOOL)
+        .build()
+        .check(parsed)
+        .hasError();
   }
 
   private static void checkCall(CelCall call, CelAbstractSyntaxTree checked) throws CelException {

@@ -18,7 +18,7 @@ record MaintenanceMetrics(
   void register() {
     gauge(
         "unavailable_nodes",
-        "Selected nodes that are cordoned, NotReady or holding a slot.",
+        "Selected nodes that are cordoned, NotReady, being removed or holding a slot.",
         MaintenanceStatus::unavailable);
     gauge(
         "max_unavailable_nodes",

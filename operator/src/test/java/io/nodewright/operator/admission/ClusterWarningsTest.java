@@ -63,7 +63,7 @@ class ClusterWarningsTest {
         List.of(
             "spec.windows\\[0].schedule: .*SAT#1",
             "spec.topology.key: .*\"zone\".*",
-            "spec.healthChecks[name=gpus].node: fails on 2 of 2 sampled nodes (a: \"the expression is false\"); a node keeps its slot until it passes, so correct the check unless the rollout makes it pass"),
+            "spec.healthChecks[name=gpus].node: fails on 2 of 2 sampled nodes (a: node.status.allocatable['gpu'] is \"4\"); a node is not complete until it passes, so correct the check unless the rollout makes it pass"),
         accepted(
             policies,
             create(

@@ -113,12 +113,23 @@ class NodeExpressionsTest {
           pod.ready -> undeclared reference to 'pod'
           node.status == -> 1:15:
           """)
-  void aMistakeIsRejectedWithARemedyAndNeverPasses(String expression, String message) {
+  void aMistakeIsRejectedWithARemedy(String expression, String message) {
     String problem = NodeExpressions.validate(expression).orElseThrow();
     assertTrue(problem.startsWith("invalid CEL expression: 1:"), problem);
     assertTrue(problem.contains(message), problem);
     assertFalse(problem.contains("@"), problem);
-    assertEquals(Optional.of(problem), NodeExpressions.evaluate(expression, aNode()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "node.status.newerThanTheModel.ok",
+        "size(node.status.conditions + node.spec.taints) == 3",
+        "node.status.allocatable['nvidia.com/gpu'] == 8 || node.status.allocatable['nvidia.com/gpu'] == '8'"
+      })
+  void aStoredExpressionThatWorkedWithoutTypesStillDoes(String expression) {
+    assertEquals(Optional.empty(), NodeExpressions.validateStored(expression));
+    assertEquals(Optional.empty(), NodeExpressions.evaluate(expression, aNode()));
   }
 
   @ParameterizedTest
@@ -126,7 +137,10 @@ class NodeExpressionsTest {
       strings = {
         "['allocatable'].all(f, node.status[f]['amd.com/gpu'] != 0)",
         "dyn(node).status.conditions.all(c, true != c.status)",
-        "dyn(node.status.allocatable['amd.com/gpu']) != 0 || true"
+        "node.status.allocatable['amd.com/gpu'] != 0",
+        "!(node.status.allocatable['amd.com/gpu'] == 0)",
+        "!(node.status.allocatable['amd.com/gpu'] in [0, 1])",
+        "node.status.conditions.all(c, c.type != 'MemoryPressure' || c.status != true)"
       })
   void aMismatchThatTypesCannotShowFailsWhenItRuns(String expression) {
     String failure = NodeExpressions.evaluate(expression, aNode()).orElseThrow();

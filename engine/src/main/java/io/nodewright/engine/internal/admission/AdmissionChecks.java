@@ -9,8 +9,8 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.status.Verdict.Reason;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// The admission checks. To add one, implement [AdmissionCheck] and list it in [#of].
 public final class AdmissionChecks {
@@ -34,9 +34,15 @@ public final class AdmissionChecks {
             AdmissionChecks::namesAvailable,
             AdmissionChecks::predecessorsComplete,
             everyNode(policyExists(context)));
-    return MaintenanceCheck.applies(context)
-        ? Stream.concat(checks.stream(), Stream.of(new MaintenanceCheck(scope, checks))).toList()
-        : checks;
+    if (!MaintenanceCheck.applies(context)) {
+      return checks;
+    }
+    List<AdmissionCheck> all = new ArrayList<>(checks);
+    all.add(NewNodePods::listed);
+    all.add(new UnhealthyNodeCheck(scope));
+    all.add(new DrainTurnCheck(scope, List.copyOf(all)));
+    all.add(new MaintenanceCheck(scope, List.copyOf(all)));
+    return all;
   }
 
   private static AdmissionCheck everyNode(Admission result) {
@@ -126,7 +132,7 @@ public final class AdmissionChecks {
   }
 
   private static Admission predecessorsComplete(NodeContext node) {
-    return node.order().isPresent() && !MaintenanceCheck.passesBarrier(node)
+    return node.order().isPresent() && !BarrierBypass.passes(node)
         ? new Held(
             Effect.SKIP,
             Reason.WAITS_FOR_ORDER,

@@ -112,6 +112,11 @@ public final class Batches {
         .toList();
   }
 
+  /// The nodes whose pods decide whether a MaintenancePolicy applies to them.
+  public List<String> podsWanted(Scope scope) {
+    return MaintenanceCheck.applies(context) ? NewNodePods.wanted(scope, checked) : List.of();
+  }
+
   private void holdIfStopped(String compartment, BatchState batch) {
     if (batch.shouldStop() && !context.view().deleting()) {
       String cause =

@@ -6,14 +6,11 @@ import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.maintenance.MaintenancePolicyView;
-import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
-import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Holds a disruption until every MaintenancePolicy that selects the node has stored a slot for it.
 ///
@@ -33,6 +31,8 @@ public final class MaintenanceCheck implements AdmissionCheck {
   private static final Set<Reason> OBSTACLES =
       EnumSet.of(
           Reason.MAINTENANCE_POLICY_INVALID,
+          Reason.MAINTENANCE_POLICY_UNREADABLE,
+          Reason.MAINTENANCE_CONTROL_PLANE,
           Reason.MAINTENANCE_WINDOW,
           Reason.MAINTENANCE_HEALTH,
           Reason.MAINTENANCE_BUDGET,
@@ -50,6 +50,10 @@ public final class MaintenanceCheck implements AdmissionCheck {
     this.scope = scope;
     compartmentOf = Batches.compartmentOfEachNode(scope);
     FleetSnapshot seen = scope.context().seen();
+    ControlPlaneLimit controlPlane = new ControlPlaneLimit(seen);
+    seen.maintenancePolicies()
+        .values()
+        .forEach(policy -> controlPlane.count(policy.status().slots()));
     ledgers =
         seen.maintenancePolicies().values().stream()
             .map(
@@ -58,6 +62,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
                         policy,
                         policy.status().slots(),
                         policy.status().healthFailure(),
+                        controlPlane,
                         seen,
                         scope.context().now()))
             .toList();
@@ -70,7 +75,9 @@ public final class MaintenanceCheck implements AdmissionCheck {
     for (int i = 0; i < scope.nodes().size(); i++) {
       NodeContext node = scope.nodes().value(i);
       Admission result =
-          governed(node, scope.representatives().value(i)) ? evaluate(node) : Admission.OPEN;
+          DisruptiveWork.governed(node, scope.representatives().value(i))
+              ? evaluate(node)
+              : Admission.OPEN;
       results.add(result);
       if (!obstructs(result)
           && !canProceed.contains(compartmentOf.value(i))
@@ -96,12 +103,6 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return new Held(effect, held.reason(), held.cause(), held.remedy(), held.since(), open.until());
   }
 
-  /// @param alike a node with the same facts, whose derived facts are shared
-  private static boolean governed(NodeContext node, NodeContext alike) {
-    return (node.member() ? alike.drain().needed() : DisruptiveWork.ahead(alike))
-        && !DisruptiveWork.exempt(node.node(), node.context().settings());
-  }
-
   private Admission evaluate(NodeContext node) {
     NodeView view = node.node();
     // A cordon annotation can outlive both the cordon and the slot, as on a node that was ignored.
@@ -111,7 +112,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
                 || ledgers.stream()
                     .allMatch(each -> !each.selects(view) || each.slot(view.name()).isPresent()));
     // A node that somebody returned to service has to be drained again, within a window.
-    if (view.unschedulable() && begun(node)) {
+    if (begun(node)) {
       return Admission.OPEN;
     }
     Admission result = open;
@@ -120,35 +121,38 @@ public final class MaintenanceCheck implements AdmissionCheck {
         continue;
       }
       if (cordoned) {
-        // Only a closing window stops a drain.
-        if (ledger.windowClosed()) {
-          return ledger.hold(Reason.MAINTENANCE_WINDOW);
+        Optional<Reason> obstacle = ledger.obstacleToDrain(view);
+        if (obstacle.isPresent()) {
+          return ledger.hold(obstacle.get(), view);
         }
         continue;
       }
       Optional<Reason> obstacle = ledger.obstacle(view);
       if (obstacle.isPresent()) {
-        return ledger.hold(obstacle.get());
+        return ledger.hold(obstacle.get(), view);
       }
       if (node.member() && !ledger.granted(view)) {
-        result = ledger.hold(Reason.MAINTENANCE_SLOT);
+        result = ledger.hold(Reason.MAINTENANCE_SLOT, view);
       }
     }
     return result;
   }
 
-  /// The slot remembers a start that the node's state no longer shows, as between two packages.
-  private boolean begun(NodeContext node) {
-    return DisruptiveWork.begun(node)
-        || ledgers.stream()
-            .flatMap(ledger -> ledger.slot(node.name()).stream())
-            .anyMatch(
-                slot ->
-                    slot.phase() == Phase.WORKING
-                        && slot.nodeWright().equals(node.context().name()));
+  /// Whether disruptive work has begun under the present cordon.
+  static boolean begun(NodeContext node) {
+    return DisruptiveWork.begun(node) || (node.node().unschedulable() && remembersStart(node));
   }
 
-  private static boolean readyToStart(NodeContext node, List<AdmissionCheck> earlier) {
+  /// Earlier operators recorded the start only in the slot.
+  private static boolean remembersStart(NodeContext node) {
+    return node.context().seen().maintenancePolicies().values().stream()
+        .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
+        .anyMatch(
+            slot ->
+                slot.phase() == Phase.WORKING && slot.nodeWright().equals(node.context().name()));
+  }
+
+  static boolean readyToStart(NodeContext node, List<AdmissionCheck> earlier) {
     return !node.settled() && idle(node) && Holds.of(node, earlier).open();
   }
 
@@ -162,8 +166,15 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return result instanceof Held held && OBSTACLES.contains(held.reason());
   }
 
-  private static boolean fromPolicy(Held held) {
+  /// Whether the allocator applies this hold too, so that the node may queue for a slot.
+  private static boolean fromLedger(Held held) {
     return obstructs(held) || held.reason() == Reason.MAINTENANCE_SLOT;
+  }
+
+  static boolean fromPolicy(Held held) {
+    return fromLedger(held)
+        || held.reason() == Reason.OTHER_NODE_UNHEALTHY
+        || held.reason() == Reason.DRAIN_POSTPONED;
   }
 
   /// Whether a MaintenancePolicy is among the holds.
@@ -173,47 +184,14 @@ public final class MaintenanceCheck implements AdmissionCheck {
 
   /// Whether batches pass over the node while it waits, undisrupted, for a MaintenancePolicy.
   static boolean skipped(NodeContext node, Holds holds) {
-    return holds.all().stream().anyMatch(held -> obstructs(held) && held.effect() == Effect.SKIP)
+    return holds.all().stream().anyMatch(held -> fromPolicy(held) && held.effect() == Effect.SKIP)
         && idle(node);
   }
 
   /// Whether a running batch member needs nothing but its slots to be cordoned.
   static boolean wantsSlot(NodeContext node, Holds holds) {
     return (!node.record().cordons() || among(holds))
-        && governed(node, node)
-        && holds.all().stream().allMatch(MaintenanceCheck::fromPolicy);
-  }
-
-  /// Whether a node may finish although an earlier NodeWright is incomplete on other nodes. That
-  /// NodeWright may need this node's slot, so waiting for it could deadlock.
-  static boolean passesBarrier(NodeContext node) {
-    ReconcileContext context = node.context();
-    FleetSnapshot seen = context.seen();
-    return node.node().unschedulable()
-        && seen.maintenancePolicies().values().stream().anyMatch(policy -> usesBudget(node, policy))
-        && seen.nodeWrights().values().stream()
-            .filter(other -> other.place().compareTo(context.view().place()) < 0)
-            .filter(other -> other.spec().nodeSelector().matches(node.node().labels()))
-            .map(
-                other ->
-                    new NodeContext(new ReconcileContext(seen, other, context.now()), node.node()))
-            .allMatch(MaintenanceCheck::finishedHere);
-  }
-
-  /// A cordoned node is unavailable even without a slot, as one with the runtime-required taint is.
-  private static boolean usesBudget(NodeContext node, MaintenancePolicyView policy) {
-    MaintenanceSlot slot = policy.status().slots().get(node.name());
-    if (node.record().cordons()) {
-      return slot != null || policy.spec().nodeSelector().matches(node.node().labels());
-    }
-    return slot != null
-        && slot.phase() == Phase.WORKING
-        && slot.nodeWright().equals(node.context().name());
-  }
-
-  private static boolean finishedHere(NodeContext earlier) {
-    NodeWrightView view = earlier.context().view();
-    return !view.paused()
-        && (view.disabled() || earlier.settled() || RolloutNodes.leftAlone(earlier));
+        && DisruptiveWork.governed(node, node)
+        && holds.all().stream().allMatch(MaintenanceCheck::fromLedger);
   }
 }

@@ -1,20 +1,16 @@
 package io.nodewright.engine.internal.admission;
 
-import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.maintenance.Window;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
-import io.nodewright.engine.status.Conditions;
-import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,6 +26,7 @@ final class PolicyLedger {
   private final FleetSnapshot seen;
   private final Instant now;
   private final String healthFailure;
+  private final ControlPlaneLimit controlPlane;
   private final Window.State window;
   private final SortedMap<String, MaintenanceSlot> slots;
   private final SortedSet<String> unavailable = new TreeSet<>();
@@ -39,13 +36,16 @@ final class PolicyLedger {
   private final SortedMap<Reason, Held> holds = new TreeMap<>();
 
   private int selected;
+  private int withTopologyKey;
 
   PolicyLedger(
       MaintenancePolicyView policy,
       SortedMap<String, MaintenanceSlot> slots,
       String healthFailure,
+      ControlPlaneLimit controlPlane,
       FleetSnapshot seen,
       Instant now) {
+    this.controlPlane = controlPlane;
     this.policy = policy;
     this.seen = seen;
     this.now = now;
@@ -56,16 +56,20 @@ final class PolicyLedger {
     for (NodeView node : seen.nodes().values()) {
       if (selects(node)) {
         selected++;
-        if (outOfService(node)) {
+        withTopologyKey += node.labels().containsKey(policy.spec().topologyKey()) ? 1 : 0;
+        if (Unavailability.of(node).isPresent()) {
           unavailable.add(node.name());
         }
       }
-      if (slots.containsKey(node.name())) {
-        domains.add(domain(node));
-      }
     }
+    slots.forEach(
+        (name, slot) -> {
+          NodeView node = seen.nodes().get(name);
+          domains.add(node == null ? shown(slot.location().domain()) : domain(node));
+        });
   }
 
+  /// Whether a disruption costs no further capacity. A departing node may still be serving.
   static boolean outOfService(NodeView node) {
     return node.unschedulable() || !node.ready();
   }
@@ -100,13 +104,15 @@ final class PolicyLedger {
   }
 
   void put(NodeView node, MaintenanceSlot slot) {
-    slots.put(node.name(), slot);
+    MaintenanceSlot located = slot.at(MaintenanceSlot.Location.of(policy.spec(), node.labels()));
+    slots.put(node.name(), located);
+    controlPlane.count(node.name(), located);
     unavailable.add(node.name());
     domains.add(domain(node));
     holds.clear();
   }
 
-  boolean windowClosed() {
+  private boolean windowClosed() {
     return !window.open() && !overridden();
   }
 
@@ -118,10 +124,36 @@ final class PolicyLedger {
 
   /// Why a disruption of the node may not start, whether or not it has a slot.
   Optional<Reason> obstacle(NodeView node) {
-    return obstacleForAll().or(() -> exceededLimit(node));
+    return obstacleForAll()
+        // An alert may be about this very node, and must not hold its fix.
+        .filter(reason -> reason != Reason.MAINTENANCE_HEALTH || !failing(node))
+        .or(() -> exceededLimit(node))
+        .or(() -> quorum(node));
   }
 
-  private Optional<Reason> obstacleForAll() {
+  /// Why a node that is already cordoned may not begin its stages.
+  Optional<Reason> obstacleToDrain(NodeView node) {
+    if (!policy.readable()) {
+      return Optional.of(Reason.MAINTENANCE_POLICY_UNREADABLE);
+    }
+    return windowClosed() ? Optional.of(Reason.MAINTENANCE_WINDOW) : quorum(node);
+  }
+
+  private boolean failing(NodeView node) {
+    Verification verification = node.verifications().get(policy.name());
+    return verification != null && !verification.failure().isEmpty();
+  }
+
+  private Optional<Reason> quorum(NodeView node) {
+    return limitsIgnored() || controlPlane.blockers(node).isEmpty()
+        ? Optional.empty()
+        : Optional.of(Reason.MAINTENANCE_CONTROL_PLANE);
+  }
+
+  Optional<Reason> obstacleForAll() {
+    if (!policy.readable()) {
+      return Optional.of(Reason.MAINTENANCE_POLICY_UNREADABLE);
+    }
     if (!policy.problems().isEmpty()) {
       return Optional.of(Reason.MAINTENANCE_POLICY_INVALID);
     }
@@ -135,7 +167,7 @@ final class PolicyLedger {
 
   private Optional<Reason> exceededLimit(NodeView node) {
     boolean hasSlot = slots.containsKey(node.name());
-    boolean alreadyOut = outOfService(node) || inPhase(node, Phase.UNHEALTHY);
+    boolean alreadyOut = outOfService(node) || inPhase(node, Phase.UNHEALTHY) || failing(node);
     if (!hasSlot && slots.size() >= MaintenanceStatus.MAX_SLOTS) {
       return Optional.of(Reason.MAINTENANCE_BUDGET);
     }
@@ -155,14 +187,18 @@ final class PolicyLedger {
   }
 
   private String domain(NodeView node) {
-    return node.labels().getOrDefault(policy.spec().topologyKey(), "<none>");
+    return shown(node.labels().getOrDefault(policy.spec().topologyKey(), ""));
+  }
+
+  private static String shown(String domain) {
+    return domain.isEmpty() ? "<none>" : domain;
   }
 
   private int limit() {
     return policy.spec().maxUnavailable().ceiling(selected);
   }
 
-  private boolean overridden() {
+  boolean overridden() {
     return policy.override().activeAt(now);
   }
 
@@ -170,115 +206,38 @@ final class PolicyLedger {
     return overridden() && policy.override().ignoreLimits();
   }
 
-  /// Describes a wait for this policy.
+  /// Describes a node's wait for this policy.
+  Held hold(Reason reason, NodeView node) {
+    return reason == Reason.MAINTENANCE_CONTROL_PLANE
+        ? messages().controlPlane(controlPlane.blockers(node))
+        : hold(reason);
+  }
+
   Held hold(Reason reason) {
-    return holds.computeIfAbsent(reason, this::describe);
+    return holds.computeIfAbsent(reason, _ -> messages().of(reason));
   }
 
-  private Held describe(Reason reason) {
-    String override =
-        "in an emergency, run `kubectl nodewright maintenance-policy override %s --for 1h --reason TEXT`"
-            .formatted(policy.name());
-    return switch (reason) {
-      case MAINTENANCE_POLICY_INVALID ->
-          held(
-              reason,
-              "is invalid: " + policy.problems().getFirst(),
-              "correct or delete the policy");
-      case MAINTENANCE_WINDOW ->
-          held(
-              reason,
-              "has no open window; the next opens at " + window.until(),
-              "wait or, " + override);
-      case MAINTENANCE_HEALTH ->
-          held(
-              reason,
-              "has a failing health check: " + healthFailure,
-              "fix the cause or, " + override);
-      case MAINTENANCE_BUDGET ->
-          held(
-              reason,
-              usage(),
-              "wait for unavailable nodes to return, repair them, or raise spec.maxUnavailable");
-      case MAINTENANCE_TOPOLOGY ->
-          held(
-              reason,
-              "allows work in %d domain(s) of %s and has slots in %s: %s"
-                  .formatted(
-                      policy.spec().maxDomains(),
-                      policy.spec().topologyKey(),
-                      Texts.some(domains),
-                      holders(slots.keySet())),
-              "wait for those nodes to return, repair them, or raise spec.topology.maxDomains");
-      case MAINTENANCE_SLOT -> held(reason, "has not granted a slot yet", "");
-      default -> throw new IllegalStateException(reason + " is not a maintenance wait");
-    };
+  private PolicyMessages messages() {
+    return new PolicyMessages(policy, seen, usage(), healthFailure, window.until());
   }
 
-  private Held held(Reason reason, String cause, String remedy) {
-    return new Held(
-        Effect.DELAY, reason, "MaintenancePolicy " + policy.name() + " " + cause, remedy);
-  }
+  /// The accounts as they stand.
+  ///
+  /// @param withTopologyKey how many selected nodes have the topology label
+  /// @param full whether `maxUnavailable` or the number of slots holds the next node
+  record Usage(
+      SortedMap<String, MaintenanceSlot> slots,
+      SortedSet<String> unavailable,
+      SortedSet<String> domains,
+      int selected,
+      int withTopologyKey,
+      int limit,
+      boolean full) {}
 
-  private String usage() {
-    if (slots.size() >= MaintenanceStatus.MAX_SLOTS) {
-      return "has reached the limit of %d slots: %s"
-          .formatted(MaintenanceStatus.MAX_SLOTS, holders(slots.keySet()));
-    }
-    return "allows %d unavailable node(s) and has %d%s"
-        .formatted(
-            limit(), unavailable.size(), unavailable.isEmpty() ? "" : ": " + holders(unavailable));
-  }
-
-  private String holders(Collection<String> nodes) {
-    return Texts.some(nodes.stream().map(node -> node + " (" + holder(node) + ")").toList());
-  }
-
-  private String holder(String name) {
-    MaintenanceSlot slot = slots.get(name);
-    if (slot == null) {
-      NodeView node = seen.nodes().get(name);
-      return node != null && node.ready() ? "cordoned" : "NotReady";
-    }
-    return switch (slot.phase()) {
-      case CLAIMED, WORKING, REVOKED -> "NodeWright " + slot.nodeWright();
-      case UNHEALTHY -> slot.message();
-      case SOAKING -> "soaking until " + slot.since().plus(policy.spec().soak());
-    };
-  }
-
-  /// The status that records these accounts.
-  MaintenanceStatus status(SortedMap<String, Long> turns) {
+  Usage usage() {
     boolean full =
         slots.size() >= MaintenanceStatus.MAX_SLOTS
             || (selected > 0 && unavailable.size() >= limit() && !limitsIgnored());
-    Optional<Reason> obstacle =
-        obstacleForAll().or(() -> full ? Optional.of(Reason.MAINTENANCE_BUDGET) : Optional.empty());
-    Conditions conditions =
-        new Conditions(
-            policy.status().conditions(), policy.generation(), now.truncatedTo(ChronoUnit.SECONDS));
-    conditions.set(
-        MaintenanceStatus.ALLOWED,
-        obstacle.isEmpty(),
-        obstacle.map(Reason::word).orElse(overridden() ? "Overridden" : "Open"),
-        hold(obstacle.orElse(Reason.MAINTENANCE_BUDGET)).cause());
-    boolean healthy = healthFailure.isEmpty();
-    conditions.set(
-        MaintenanceStatus.HEALTHY,
-        healthy,
-        healthy ? "ChecksPassed" : "CheckFailed",
-        healthy ? "no cluster-wide check is failing" : healthFailure);
-    if (overridden()) {
-      conditions.set(
-          MaintenanceStatus.OVERRIDDEN, true, "OverrideActive", policy.override().describe());
-    }
-    return new MaintenanceStatus(
-        slots,
-        turns,
-        selected,
-        unavailable.size(),
-        limit(),
-        window.open() ? Instant.MAX : window.until(),
-        conditions.all());
+    return new Usage(slots, unavailable, domains, selected, withTopologyKey, limit(), full);
   }
 }

@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.admission;
 
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeHealth;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
@@ -24,7 +25,9 @@ public final class RolloutNodes {
 
   /// What counts against the budget. The ignore label is how users give up a node's slot.
   private static Disruption disruption(NodeContext node) {
-    return node.ignored() ? Disruption.NONE : new Disruption(cordon(node), work(node) == Work.JOB);
+    return node.ignored()
+        ? Disruption.NONE
+        : new Disruption(cordon(node), work(node) == Work.JOB || awaitsResult(node));
   }
 
   private static Disruption.Cordon cordon(NodeContext node) {
@@ -48,8 +51,12 @@ public final class RolloutNodes {
   }
 
   private static Outcome outcome(NodeContext node) {
-    if (node.settled() || deletionFinished(node)) {
-      return Outcome.COMPLETE;
+    if (node.stagesEnded()) {
+      NodeHealth health = node.health();
+      if (health.timedOut() && !node.ignored()) {
+        return Outcome.ERRORING;
+      }
+      return health.holdsBatch() ? Outcome.NONE : Outcome.COMPLETE;
     }
 
     boolean failed = FailedStages.timeOut(node, node.entries()) || node.drain().timedOut();
@@ -60,19 +67,9 @@ public final class RolloutNodes {
     return Outcome.NONE;
   }
 
-  /// In a deletion a node on which nothing runs and nothing is to be uninstalled is through,
-  /// whatever else stands there half done: its place is free. A list that is under way there may be
-  /// about to create a Job.
-  private static boolean deletionFinished(NodeContext node) {
-    return node.context().view().deleting()
-        && !node.uninstallWork()
-        && !node.unfinishedJob()
-        && !node.busy();
-  }
-
   /// Whether the node is free again, though the deletion may continue elsewhere for long.
   public static boolean leftAlone(NodeContext node) {
-    return deletionFinished(node) && !node.context().suspended();
+    return node.deletionFinished() && !node.context().suspended();
   }
 
   private static Work work(NodeContext node) {
@@ -85,5 +82,11 @@ public final class RolloutNodes {
       }
     }
     return Work.STRAY_POD;
+  }
+
+  /// An unhealthy node keeps its slot while it waits for its fix, so that the fix goes there first.
+  private static boolean awaitsResult(NodeContext node) {
+    NodeHealth health = node.health();
+    return health.unhealthy() || (health.holdsBatch() && node.stagesEnded());
   }
 }

@@ -6,6 +6,7 @@ import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -34,10 +36,10 @@ public final class SlotAllocator {
   private final Instant now;
   private final List<Account> accounts = new ArrayList<>();
   private final SortedSet<String> granted = new TreeSet<>();
-  private final SortedMap<String, List<String>> unverified = new TreeMap<>();
+  private final SortedMap<String, SortedMap<String, Verification>> unverified = new TreeMap<>();
   private long lastTurn;
 
-  private record Account(PolicyLedger ledger, SortedMap<String, Long> turns) {}
+  private record Account(PolicyLedger ledger, HealthFacts health, SortedMap<String, Long> turns) {}
 
   /// One NodeWright's waiting nodes that have the same policies.
   private record Request(String nodeWright, List<Account> accounts, Deque<NodeView> nodes) {
@@ -55,32 +57,31 @@ public final class SlotAllocator {
     SortedMap<String, ReconcileContext> nodeWrights = new TreeMap<>();
     seen.nodeWrights()
         .forEach((name, view) -> nodeWrights.put(name, new ReconcileContext(seen, view, now)));
+    ControlPlaneLimit controlPlane = new ControlPlaneLimit(seen);
     for (MaintenancePolicyView policy : seen.maintenancePolicies().values()) {
       HealthFacts facts = health.getOrDefault(policy.name(), HealthFacts.PASSING);
       SlotLifecycle lifecycle = new SlotLifecycle(policy, facts, seen, nodeWrights, now);
-      SortedMap<String, MaintenanceSlot> slots = lifecycle.advance();
-      slots.forEach(
-          (node, slot) -> {
-            if (slot.returned()) {
-              mark(node, policy.name(), !lifecycle.verified().contains(node));
-            }
-          });
+      SortedMap<String, MaintenanceSlot> slots =
+          policy.readable() ? lifecycle.advance() : new TreeMap<>();
+      controlPlane.count(slots);
+      lifecycle.changes().forEach((node, next) -> mark(node, policy.name(), next));
       SortedMap<String, Long> turns = new TreeMap<>(policy.status().turns());
       turns.keySet().retainAll(nodeWrights.keySet());
       lastTurn = turns.values().stream().reduce(lastTurn, Math::max);
-      accounts.add(new Account(new PolicyLedger(policy, slots, facts.failure(), seen, now), turns));
+      accounts.add(
+          new Account(
+              new PolicyLedger(policy, slots, facts.failure(), controlPlane, seen, now),
+              facts,
+              turns));
     }
   }
 
-  /// Makes a returned node's `unverified` annotation name the policy, or not.
-  private void mark(String name, String policy, boolean pending) {
-    List<String> stored = Objects.requireNonNull(seen.nodes().get(name)).marks().unverified();
-    if (stored.contains(policy) != pending) {
-      Stream<String> others =
-          unverified.getOrDefault(name, stored).stream().filter(each -> !each.equals(policy));
-      unverified.put(
-          name, (pending ? Stream.concat(others, Stream.of(policy)) : others).sorted().toList());
-    }
+  private void mark(String name, String policy, Optional<Verification> next) {
+    SortedMap<String, Verification> all =
+        unverified.computeIfAbsent(
+            name,
+            _ -> new TreeMap<>(Objects.requireNonNull(seen.nodes().get(name)).verifications()));
+    next.ifPresentOrElse(each -> all.put(policy, each), () -> all.remove(policy));
   }
 
   /// Serves the requests, and revokes the claims that nobody wants.
@@ -92,7 +93,12 @@ public final class SlotAllocator {
       requests.addAll(requests(nodeWright, wanted.getOrDefault(nodeWright, List.of())));
     }
     while (!requests.isEmpty()) {
-      serve(Collections.min(requests, Comparator.comparingLong(Request::lastServed)));
+      serve(
+          Collections.min(
+              requests,
+              Comparator.comparing(
+                      (Request each) -> suspended(each.nodes().getFirst(), each.nodeWright()))
+                  .thenComparingLong(Request::lastServed)));
       requests.removeIf(request -> request.nodes().isEmpty());
     }
     accounts.forEach(account -> revokeUnused(account.ledger()));
@@ -101,9 +107,12 @@ public final class SlotAllocator {
 
   private Collection<Request> requests(String nodeWright, List<String> nodes) {
     SortedMap<String, Request> byPolicies = new TreeMap<>();
-    for (String name : nodes) {
-      NodeView node = seen.nodes().get(name);
-      if (node != null && !node.ignored()) {
+    for (NodeView node :
+        nodes.stream()
+            .flatMap(name -> Stream.ofNullable(seen.nodes().get(name)))
+            .sorted(Comparator.comparing(each -> suspended(each, nodeWright)))
+            .toList()) {
+      if (!node.ignored()) {
         List<Account> selecting =
             accounts.stream().filter(each -> each.ledger().selects(node)).toList();
         String key =
@@ -119,10 +128,15 @@ public final class SlotAllocator {
     return byPolicies.values();
   }
 
+  /// A node whose drain outlasted a window goes after those of all NodeWrights.
+  private static Instant suspended(NodeView node, String nodeWright) {
+    return node.record(nodeWright).rollout().value().drain().suspended();
+  }
+
   /// Grants slots to the request's first node that all of its policies allow.
   private void serve(Request request) {
     while (!request.nodes().isEmpty()) {
-      NodeView node = request.nodes().remove();
+      NodeView node = request.nodes().removeFirst();
       if (request.accounts().stream().allMatch(each -> each.ledger().obstacle(node).isEmpty())) {
         granted.add(node.name());
         request.accounts().forEach(account -> claim(account, node, request.nodeWright()));
@@ -159,10 +173,12 @@ public final class SlotAllocator {
     NavigableSet<Instant> deadlines = new TreeSet<>(List.of(Instant.MAX));
     for (Account account : accounts) {
       MaintenancePolicyView policy = account.ledger().policy();
-      MaintenanceStatus status = account.ledger().status(account.turns());
+      MaintenanceStatus status =
+          PolicyStatuses.of(account.ledger(), account.health(), account.turns(), now);
+      deadlines.addAll(status.nextOpenings());
       deadlines.add(account.ledger().validUntil());
       status.slots().values().forEach(slot -> deadlines.add(SlotLifecycle.expiry(policy, slot)));
-      if (!status.equals(policy.status())) {
+      if (policy.readable() && !status.equals(policy.status())) {
         updates.add(policy.withStatus(status));
         Stream.concat(policy.status().slots().keySet().stream(), status.slots().keySet().stream())
             .filter(

@@ -2,12 +2,14 @@ package io.nodewright.engine.internal.admission;
 
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Duration;
@@ -15,21 +17,22 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// Advances one policy's slots from what the nodes show, so that no missed event can leak one.
 final class SlotLifecycle {
   /// Longer than a cordon request can be in flight, including one from a deposed leader.
   private static final Duration REVOCATION = Duration.ofSeconds(30);
 
+  /// Covers the reboot of a large server, for which a cloud controller may delete the Node.
+  private static final Duration ABSENCE = Duration.ofMinutes(15);
+
   private final MaintenancePolicyView policy;
-  private final HealthFacts health;
+  private final NodeVerifier verifier;
   private final FleetSnapshot seen;
   private final SortedMap<String, ReconcileContext> nodeWrights;
   private final Instant now;
-  private final SortedSet<String> verified = new TreeSet<>();
+  private final SortedMap<String, Optional<Verification>> changes = new TreeMap<>();
 
   SlotLifecycle(
       MaintenancePolicyView policy,
@@ -38,7 +41,7 @@ final class SlotLifecycle {
       SortedMap<String, ReconcileContext> nodeWrights,
       Instant now) {
     this.policy = policy;
-    this.health = health;
+    this.verifier = new NodeVerifier(policy, health, now);
     this.seen = seen;
     this.nodeWrights = nodeWrights;
     this.now = now;
@@ -50,27 +53,44 @@ final class SlotLifecycle {
     policy
         .status()
         .slots()
-        .forEach(
-            (name, slot) ->
-                Optional.ofNullable(seen.nodes().get(name))
-
-                    // A discovered label can vanish during a reboot, so deselection frees no slot.
-                    .filter(node -> !node.ignored())
-                    .flatMap(node -> advance(node, slot))
-                    .ifPresent(next -> slots.put(name, next)));
+        .forEach((name, slot) -> advance(name, slot).ifPresent(next -> slots.put(name, next)));
     for (NodeView node : seen.nodes().values()) {
       if (slots.size() < MaintenanceStatus.MAX_SLOTS
           && !slots.containsKey(node.name())
           && !node.ignored()) {
-        missingSlot(node).ifPresent(slot -> slots.put(node.name(), slot));
+        missingSlot(node).ifPresent(slot -> slots.put(node.name(), located(slot, node)));
       }
     }
     return slots;
   }
 
-  /// The nodes that have passed this policy's checks and soak, and are still marked as unverified.
-  SortedSet<String> verified() {
-    return verified;
+  /// The nodes whose verification changes; an empty value removes it.
+  SortedMap<String, Optional<Verification>> changes() {
+    return changes;
+  }
+
+  private Optional<MaintenanceSlot> advance(String name, MaintenanceSlot slot) {
+    NodeView node = seen.nodes().get(name);
+    if (node == null) {
+      return absent(slot);
+    }
+    // A discovered label can vanish during a reboot, so deselection frees no slot.
+    return node.ignored() ? Optional.empty() : advance(node, slot).map(next -> located(next, node));
+  }
+
+  /// Deleting a node whose work has ended, or has not begun, frees its slot at once.
+  private Optional<MaintenanceSlot> absent(MaintenanceSlot slot) {
+    return Optional.of(slot)
+        .filter(
+            _ ->
+                (slot.phase() == Phase.WORKING || slot.phase() == Phase.MISSING)
+                    && !policy.override().activeAt(now))
+        .map(_ -> enter(slot, Phase.MISSING).at(slot.location()))
+        .filter(missing -> now.isBefore(expiry(policy, missing)));
+  }
+
+  private MaintenanceSlot located(MaintenanceSlot slot, NodeView node) {
+    return slot.at(MaintenanceSlot.Location.of(policy.spec(), node.labels()));
   }
 
   /// The slot of a node that is disrupted without one, because the policy is new or lost its
@@ -98,7 +118,7 @@ final class SlotLifecycle {
   }
 
   private boolean unverified(NodeView node) {
-    return node.marks().unverified().contains(policy.name());
+    return node.verifications().containsKey(policy.name());
   }
 
   private Optional<MaintenanceSlot> advance(NodeView node, MaintenanceSlot slot) {
@@ -110,7 +130,9 @@ final class SlotLifecycle {
     return switch (slot.phase()) {
       // The work may have begun and ended since the last allocation.
       case CLAIMED ->
-          owner.filter(NodeContext::settled).isPresent() ? verify(node, slot) : Optional.of(slot);
+          owner.filter(NodeContext::settled).isPresent() && (slot.disrupted() || unverified(node))
+              ? verify(node, slot)
+              : Optional.of(slot);
       case WORKING ->
           owner.filter(NodeContext::unfinishedJob).isPresent()
               ? Optional.of(slot)
@@ -121,21 +143,35 @@ final class SlotLifecycle {
         }
         yield slot.disrupted() || unverified(node) ? verify(node, slot) : Optional.empty();
       }
-      case UNHEALTHY, SOAKING -> verify(node, slot);
+      case UNHEALTHY, SOAKING, MISSING -> verify(node, slot);
     };
   }
 
   private boolean governs(NodeView node) {
     return policy.spec().nodeSelector().matches(node.labels())
-        && !DisruptiveWork.exempt(node, seen.settings());
+        && (!PolicyExemption.candidate(node, seen.settings())
+            || node.records().values().stream()
+                .anyMatch(each -> each.rollout().value().drain().serving()));
   }
 
   /// The NodeWright that has the node cordoned, or is working under someone else's cordon.
   private Optional<NodeContext> user(NodeView node) {
     return node.records().keySet().stream()
         .flatMap(name -> on(node, name).stream())
-        .filter(each -> each.record().cordons() || DisruptiveWork.begun(each))
+        .filter(
+            each -> (each.record().cordons() || DisruptiveWork.begun(each)) && !awaitsChecks(each))
         .findFirst();
+  }
+
+  /// Whether the NodeWright's cordon is there only until this policy's checks have passed.
+  private boolean awaitsChecks(NodeContext node) {
+    Verification verification = node.node().verifications().get(policy.name());
+    boolean selected = node.context().view().spec().nodeSelector().matches(node.node().labels());
+    return verification != null
+        && verification.nodeWrights().contains(node.context().name())
+        && (verification.state() != Verification.State.PASSED || node.health().keepsCordon())
+        && (node.stagesEnded() || !selected)
+        && !node.unfinishedJob();
   }
 
   private Optional<NodeContext> on(NodeView node, String nodeWright) {
@@ -150,34 +186,34 @@ final class SlotLifecycle {
             || (stored.phase() == Phase.WORKING && user.node().unschedulable());
     MaintenanceSlot slot =
         active && stored.nodeWright().equals(name) ? stored : claim(name, stored.disrupted(), now);
-    return DisruptiveWork.begun(user) ? enter(slot, Phase.WORKING, "") : slot;
+    return DisruptiveWork.begun(user) ? enter(slot, Phase.WORKING) : slot;
   }
 
   private Optional<MaintenanceSlot> verify(NodeView node, MaintenanceSlot slot) {
-    String failure =
-        node.ready() ? health.nodeFailures().getOrDefault(node.name(), "") : "NotReady";
-    MaintenanceSlot next =
-        enter(slot, failure.isEmpty() ? Phase.SOAKING : Phase.UNHEALTHY, failure);
-    // An invalid spec may have lost its soak time or a check.
-    boolean waits = now.isBefore(expiry(policy, next)) || !policy.problems().isEmpty();
-    if (waits && !policy.override().activeAt(now)) {
-      return Optional.of(next);
+    Verification next = verifier.advance(node, slot);
+    Optional<Verification> kept = Optional.of(next).filter(each -> !verifier.finished(each));
+    if (!kept.equals(Optional.ofNullable(node.verifications().get(policy.name())))) {
+      changes.put(node.name(), kept);
     }
-    if (!unverified(node)) {
-      return Optional.empty();
-    }
-    // The slot outlasts the mark, or the mark would be taken for that of a lost slot.
-    verified.add(node.name());
-    return Optional.of(next);
+    // The slot outlasts the annotation, or the annotation would be taken for that of a lost slot.
+    return kept.isEmpty() && !unverified(node)
+        ? Optional.empty()
+        : Optional.of(
+            new MaintenanceSlot(
+                slot.nodeWright(),
+                next.failing() ? Phase.UNHEALTHY : Phase.SOAKING,
+                next.since(),
+                true,
+                next.failure()));
   }
 
-  private MaintenanceSlot enter(MaintenanceSlot slot, Phase phase, String message) {
+  private MaintenanceSlot enter(MaintenanceSlot slot, Phase phase) {
     return new MaintenanceSlot(
         slot.nodeWright(),
         phase,
         slot.phase() == phase ? slot.since() : now.truncatedTo(ChronoUnit.SECONDS),
         true,
-        message);
+        "");
   }
 
   static MaintenanceSlot claim(String nodeWright, boolean disrupted, Instant now) {
@@ -194,12 +230,14 @@ final class SlotLifecycle {
         "");
   }
 
-  /// When the slot's phase ends if nothing else happens.
+  /// When the slot's phase ends or times out if nothing else happens.
   static Instant expiry(MaintenancePolicyView policy, MaintenanceSlot slot) {
     return switch (slot.phase()) {
       case REVOKED -> slot.since().plus(REVOCATION);
       case SOAKING -> slot.since().plus(policy.spec().soak());
-      case CLAIMED, WORKING, UNHEALTHY -> Instant.MAX;
+      case MISSING -> slot.since().plus(ABSENCE);
+      case UNHEALTHY -> slot.since().plus(policy.spec().healthTimeout());
+      case CLAIMED, WORKING -> Instant.MAX;
     };
   }
 }

@@ -53,9 +53,14 @@ public final class Deletion {
     return Optional.empty();
   }
 
-  /// Whether the NodeWright is being deleted and has nothing left to uninstall.
+  /// Whether the NodeWright is being deleted and has nothing left to uninstall or verify.
   public boolean readyToRelease() {
-    return context.view().deleting() && hold().isEmpty() && !uninstallWork();
+    return context.view().deleting()
+        && hold().isEmpty()
+        && !uninstallWork()
+        && (context.suspended()
+            || cases.values().stream()
+                .noneMatch(node -> node.record().cordons() && node.health().keepsCordon()));
   }
 
   private boolean uninstallWork() {

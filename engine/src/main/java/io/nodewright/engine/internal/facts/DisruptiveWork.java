@@ -1,13 +1,10 @@
 package io.nodewright.engine.internal.facts;
 
-import io.nodewright.engine.gate.RuntimeTaint;
 import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.snapshot.EngineSettings;
-import io.nodewright.engine.snapshot.NodeView;
 import java.util.List;
 
 /// How far a NodeWright is with the work that MaintenancePolicies govern.
@@ -15,12 +12,12 @@ public final class DisruptiveWork {
 
   private DisruptiveWork() {}
 
-  /// Whether the node is not yet in service, because it has the runtime-required taint.
-  public static boolean exempt(NodeView node, EngineSettings settings) {
-    return !node.taints().isEmpty()
-        && !new RuntimeTaint(settings.runtimeRequiredTaint(), settings.legacyEnabled())
-            .recognised(node.taints())
-            .isEmpty();
+  /// Whether a policy that selects the node has to allow its next work.
+  ///
+  /// @param alike a node with the same facts, whose derived facts are shared
+  public static boolean governed(NodeContext node, NodeContext alike) {
+    return (node.member() ? alike.drain().needed() : ahead(alike))
+        && !PolicyExemption.applies(node);
   }
 
   /// Whether the node needs a drain now, or will once a package's dependencies are complete.

@@ -6,6 +6,7 @@ import io.nodewright.engine.drain.CordonFacts;
 import io.nodewright.engine.drain.CordonStep;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.DrainSettings;
+import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.drain.DrainStep;
 import io.nodewright.engine.drain.PodClass;
 import io.nodewright.engine.drain.PodRef;
@@ -22,6 +23,7 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.snapshot.PodsSeen;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,7 +115,7 @@ public final class DrainReadiness {
     DrainStep.Facts facts =
         new DrainStep.Facts(
             pods,
-            node.record().drainStartText(),
+            startText(),
             node.record().drainBlocked(),
             context.seen().pods().refused().getOrDefault(node.name(), List.of()));
     DrainSettings settings = context.view().spec().drain();
@@ -121,6 +123,15 @@ public final class DrainReadiness {
     return drain instanceof DrainStep.Drained && gated.stream().anyMatch(this::owesReboot)
         ? TolerantPods.step(facts, context.name(), settings, context.now())
         : drain;
+  }
+
+  /// A drain that resumes in a later window is backdated by the time that it has already taken.
+  private String startText() {
+    String stored = node.record().drainStartText();
+    Duration elapsed = node.rollout().drain().elapsed();
+    return elapsed.isZero() || DrainStart.read(stored).isPresent()
+        ? stored
+        : DrainStart.write(context.now().minus(elapsed));
   }
 
   private boolean owesReboot(PackageSpec spec) {

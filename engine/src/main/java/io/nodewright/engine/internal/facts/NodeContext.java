@@ -164,13 +164,27 @@ public final class NodeContext {
     return facts().taintStep();
   }
 
-  /// Whether the host runs the spec.
+  /// Whether the host runs the spec, and has passed its health checks since.
   public boolean complete() {
-    return facts().packages().complete();
+    return facts().packages().complete() && !health().pending();
   }
 
-  /// Whether nothing is left to run now. Such a node leaves its batch and is uncordoned, although
-  /// it is not complete while an edit is held.
+  public NodeHealth health() {
+    return NodeHealth.of(context, node);
+  }
+
+  /// Whether no stage is left to run. In a deletion only uninstalls count.
+  public boolean stagesEnded() {
+    return settled() || deletionFinished();
+  }
+
+  /// Whether a deletion has nothing left to run here, whatever else is half done.
+  public boolean deletionFinished() {
+    return context.view().deleting() && !uninstallWork() && !unfinishedJob() && !busy();
+  }
+
+  /// Whether nothing is left to run now. Health checks aside, such a node leaves its batch and is
+  /// uncordoned, although it is not complete while an edit is held.
   public boolean settled() {
     return facts().packages().settled();
   }

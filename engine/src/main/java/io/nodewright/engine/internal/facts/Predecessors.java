@@ -65,7 +65,8 @@ public final class Predecessors {
         holding.set(signature.number(), holdsBack(other, targets, signature.record()));
       }
       if (holding.get(signature.number())
-          || runtimeGate.reapplies(other, index.nodes().value(place))) {
+          || runtimeGate.reapplies(other, index.nodes().value(place))
+          || (!other.deleting() && index.nodes().value(place).awaitsChecks(other.name()))) {
         incomplete.set(place);
       }
     }

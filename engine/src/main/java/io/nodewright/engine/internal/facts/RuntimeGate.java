@@ -99,7 +99,7 @@ public final class RuntimeGate {
         each.paused(),
         each.disabled(),
         each.deleting(),
-        packages.complete() && each.specProblems().isEmpty(),
+        packages.complete() && each.specProblems().isEmpty() && !node.awaitsChecks(each.name()),
         reapplyOnReboot && Reboot.rebooted(each, node) && !packages.uninstalling());
   }
 

@@ -185,7 +185,8 @@ public final class NodeIndex {
         || node.ignored()
         || node.unschedulable()
         || node.persistentCordon()
-        || node.marks().scaleDown().ours()) {
+        || node.marks().scaleDown().ours()
+        || node.marks().unverified().present()) {
       apart.set(place);
     }
     untouched.set(place, node.untouched());

@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.index;
 
 import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.snapshot.DrainRecord;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView.NodeConditions;
 
@@ -34,6 +35,7 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
         && record.managed().text().equals(other.managed().text())
         && record.rollout().value().disrupting() == other.rollout().value().disrupting()
         && record.rollout().value().orderKept() == other.rollout().value().orderKept()
+        && record.rollout().value().drain().equals(other.rollout().value().drain())
         && record.rollout().value().bootId().isEmpty()
             == other.rollout().value().bootId().isEmpty();
   }
@@ -44,6 +46,7 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
         && !record.cordons()
         && !record.rollout().value().disrupting()
         && !record.rollout().value().orderKept()
+        && record.rollout().value().drain().equals(DrainRecord.NONE)
         && record.drainStartText().equals(NodeRecord.ABSENT)
         && record.drainBlockedText().equals(NodeRecord.ABSENT)
         && record.rebootedText().equals(NodeRecord.ABSENT);

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// What to do about a package's ConfigMap that differs from the spec.
 sealed interface ConfigStep {
@@ -54,24 +53,18 @@ sealed interface ConfigStep {
           "the node state cannot be parsed on " + Texts.some(unreadable),
           "repair or remove the nodeState annotation there");
     }
-    List<PackageRecord> begun =
-        nodes.values().stream()
-            .flatMap(node -> Stream.ofNullable(node.entries().get(delivered.ref())))
-            .filter(each -> delivered.checksum().matches(each.configDigest()))
-            .toList();
+    List<NodeContext> begun =
+        nodes.values().stream().filter(node -> hasBegun(delivered, node)).toList();
     List<String> unfinished = names(nodes, node -> !finished(delivered.name(), node));
     if (!due
         && !unfinished.isEmpty()
         && !begun.isEmpty()
-        && nodes.values().stream().noneMatch(node -> failsWithConfig(delivered, node))) {
+        && begun.stream().noneMatch(node -> failsWithConfig(delivered, node))) {
       return new Held("the package is not complete on " + Texts.some(unfinished), "");
     }
-    // A write in flight may be a batch member's start of the previous edit.
+    // A write in flight may start the previous edit, even if a reset has emptied the batch since.
     List<String> unprepared =
-        names(
-            nodes,
-            node ->
-                !prepared(delivered, node) || (begun.isEmpty() && node.member() && node.busy()));
+        names(nodes, node -> !prepared(delivered, node) || (begun.isEmpty() && writing(node)));
     return unprepared.isEmpty() ? new Deliver() : new Prepare(unprepared);
   }
 
@@ -83,12 +76,21 @@ sealed interface ConfigStep {
             && !ConfigReset.due(delivered, node));
   }
 
-  private static boolean failsWithConfig(PackageSpec delivered, NodeContext node) {
+  private static boolean writing(NodeContext node) {
+    return node.context().name().equals(node.context().seen().busyNodes().get(node.name()));
+  }
+
+  private static boolean hasBegun(PackageSpec delivered, NodeContext node) {
     PackageRecord entry = node.entries().get(delivered.ref());
-    if (entry == null
-        || entry.state() != StageState.ERRORING
-        || entry.stage().before(Stage.CONFIG)
-        || !delivered.checksum().matches(entry.configDigest())) {
+    return entry != null && delivered.checksum().matches(entry.configDigest());
+  }
+
+  private static boolean failsWithConfig(PackageSpec delivered, NodeContext node) {
+    PackageRecord entry = Objects.requireNonNull(node.entries().get(delivered.ref()));
+    if (node.health().unhealthy()) {
+      return true;
+    }
+    if (entry.state() != StageState.ERRORING || entry.stage().before(Stage.CONFIG)) {
       return false;
     }
     // A reboot kills its own container, sometimes twice.

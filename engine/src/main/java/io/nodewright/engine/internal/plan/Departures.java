@@ -10,6 +10,7 @@ import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.snapshot.DrainRecord;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeView.NodeConditions;
@@ -156,7 +157,10 @@ public final class Departures {
   }
 
   private void release(NodeContext node, NodeWork work, boolean permanently) {
-    CordonEnd.run(node, work);
+    // A label that was discovered from the hardware is lost with the hardware.
+    if (permanently || !node.health().keepsCordon()) {
+      CordonEnd.run(node, work);
+    }
     ScaleDownWork.run(node, work);
     if (taintAbandoned(node.node())) {
       TaintWork.remove(node, work, List.of(context.runtimeGate().configured()));
@@ -166,11 +170,9 @@ public final class Departures {
       work.edit(new NodeEdit.Remove(keys));
     }
     if (!keys.contains(NodeEdit.Key.ROLLOUT)) {
-      work.put(work.rollout().withDisrupting(false));
+      work.put(work.rollout().withDisrupting(false).withDrain(DrainRecord.NONE));
     }
-    if (permanently) {
-      RolloutMarks.dropDeletedPolicies(node, work);
-    }
+    HealthWork.leave(node, work);
     if (node.node().conditionsOf(context.name()).present()) {
       work.last(new Action.SetNodeConditions(node.node(), context.name(), NodeConditions.NONE));
     }

@@ -7,6 +7,8 @@ import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.QuietStep;
+import io.nodewright.engine.internal.admission.Holds;
+import io.nodewright.engine.internal.admission.MaintenanceCheck;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Texts;
@@ -48,6 +50,15 @@ public final class DrainWait {
     return node.drain().timedOut()
         ? of(node, "")
         : new DrainWait(node, "").blocked(since, node.record().drainBlocked());
+  }
+
+  /// Whether the recorded blockers are reported although a MaintenancePolicy holds the node.
+  /// Between windows, they are what the user has to fix.
+  public static boolean outlastsHold(NodeContext node, Holds holds) {
+    return node.rollout().drain().wasSuspended()
+        && !node.record().drainBlocked().isEmpty()
+        && node.drain().needed()
+        && MaintenanceCheck.among(holds);
   }
 
   private Verdict why(QuietStep step) {

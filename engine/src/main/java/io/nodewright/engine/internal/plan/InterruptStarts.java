@@ -122,7 +122,7 @@ final class InterruptStarts {
     }
     boolean another = nodeClaimed;
     nodeClaimed = true;
-    if (!waitsForJobs(job) && !another && !skipsReboot(job)) {
+    if (!waitsForJobs(job) && !another && !skipsReboot(job) && !waitsForVolumes(job)) {
       orders
           .assign(node, work, job.host(), lane, wait -> report(group.covers(), wait))
           .ifPresent(order -> start(job(lane, group, order)));
@@ -162,6 +162,11 @@ final class InterruptStarts {
     return report(job.covers(), earlier.waitReason());
   }
 
+  private boolean waitsForVolumes(InterruptJob job) {
+    return job.interrupt().type() == Interrupt.Type.REBOOT
+        && VolumeWait.of(node, work).map(wait -> report(job.covers(), wait)).orElse(false);
+  }
+
   private boolean refused(InterruptJob job) {
     Refusal refusal = node.context().seen().refusals().get(job.key());
     return refusal != null
@@ -172,6 +177,13 @@ final class InterruptStarts {
   private void start(InterruptJob job) {
     work.disrupt();
     InterruptChecks.run(node, work, job.interrupt().type());
+    if (job.interrupt().type() == Interrupt.Type.REBOOT) {
+      VolumeWait.end(node, work);
+      // A retry may come after the reboot.
+      if (!recordOf(job.key().ref()).pending().interruptId().equals(job.resourceId())) {
+        work.startReboot();
+      }
+    }
     Stage lane = job.key().stage();
     for (PackageRef ref : job.covers()) {
       boolean host = ref.equals(job.key().ref());

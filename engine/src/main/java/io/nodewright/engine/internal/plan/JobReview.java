@@ -84,6 +84,11 @@ final class JobReview {
     interrupts.adoptId(job);
     JobResult result = interrupts.result(job);
     if (!job.unfinished()) {
+      if (job.run().reboots()
+          && job.phase() instanceof JobPhase.Complete
+          && result.changesRecord()) {
+        work.completeReboot();
+      }
       interrupts.emitEnd(job, result);
       apply(job, result, evidence);
       work.then(new Action.MarkJobProcessed(job, ttl(job)));

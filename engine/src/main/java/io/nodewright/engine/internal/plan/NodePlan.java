@@ -3,9 +3,13 @@ package io.nodewright.engine.internal.plan;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.internal.admission.BarrierBypass;
+import io.nodewright.engine.internal.admission.Holds;
 import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.admission.Slot;
+import io.nodewright.engine.internal.admission.UnhealthyNodeCheck;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -97,7 +101,12 @@ public record NodePlan(
   }
 
   private static void reportWait(
-      NodeContext node, NodeWork work, Slot slot, boolean settled, boolean complete) {
+      NodeContext node,
+      NodeWork work,
+      Slot slot,
+      boolean settled,
+      boolean delivered,
+      boolean complete) {
     for (JobFacts job : node.ownJobs()) {
       BlockingJob blocking = new BlockingJob(job);
       if (blocking.leftover()) {
@@ -107,7 +116,13 @@ public record NodePlan(
     if (complete) {
       work.report("", Reason.COMPLETE, "complete", new Since.Unknown(), "");
     }
-    if (settled && !complete) {
+    if (settled || node.stagesEnded()) {
+      HealthWork.report(node, work);
+    }
+    if (DrainWait.outlastsHold(node, slot.holds())) {
+      work.report(DrainWait.forRecordedBlockers(node));
+    }
+    if (settled && !delivered) {
       work.report(
           "",
           Reason.CONFIG_CHANGE_HELD,
@@ -115,7 +130,7 @@ public record NodePlan(
           new Since.Unknown(),
           "");
     }
-    if (!settled || work.holdsCordon()) {
+    if (!settled || (work.holdsCordon() && !node.health().keepsCordon())) {
       hold(node, slot).ifPresent(work::report);
     }
   }
@@ -135,8 +150,11 @@ public record NodePlan(
     SortedMap<PackageRef, PackageRecord> entries = work.entries();
     boolean stays = node.unreadable().isPresent() || work.recordStays();
     boolean settled = stays ? node.settled() : satisfies(node, entries, node.packages());
-    boolean complete =
-        stays ? node.complete() : settled && satisfies(node, entries, node.context().packages());
+    boolean delivered =
+        stays
+            ? node.facts().packages().complete()
+            : settled && satisfies(node, entries, node.context().packages());
+    boolean complete = delivered && !HealthWork.pending(node, work);
     Status status = NodeStatuses.of(node, slot, entries, complete);
     // A newly admitted node is patched by the next reconcile anyway. A reset node has no status
     // until its reboot is recorded.
@@ -145,12 +163,13 @@ public record NodePlan(
       release(node, work, slot, settled);
       NodeStatuses.conditions(node, work, complete, entries, slot);
     }
+    HealthWork.run(node, work);
     RolloutMarks.run(node, work, slot, settled);
     if (!slot.admittedNow() && !reset) {
       work.publish(status);
     }
     NodeStatuses.events(node, work, status);
-    reportWait(node, work, slot, settled, complete);
+    reportWait(node, work, slot, settled, delivered, complete);
     boolean postponed = node.busy() || slot.throttled();
     List<Action> actions = postponed ? List.of() : work.actions();
     Instant changesAt = RequeueAfter.changesAt(node, slot);
@@ -172,10 +191,11 @@ public record NodePlan(
         work.retryAt().isBefore(changesAt) ? work.retryAt() : changesAt);
   }
 
-  /// Returns the node to service if its work is over or its window has closed.
+  /// Returns the node to service if its work is over, or cannot begin for now.
   private static void release(NodeContext node, NodeWork work, Slot slot, boolean settled) {
     boolean over =
-        settled || slot.holds().has(Reason.MAINTENANCE_WINDOW) || RolloutNodes.leftAlone(node);
+        (settled || RolloutNodes.leftAlone(node) || givesWay(node, slot.holds()))
+            && !node.health().keepsCordon();
     if (over && !node.context().view().paused() && letsGo(node)) {
       CordonEnd.run(node, work);
     }
@@ -184,6 +204,12 @@ public record NodePlan(
     }
     ScaleDownWork.run(node, work);
     TaintWork.run(node, work);
+  }
+
+  private static boolean givesWay(NodeContext node, Holds holds) {
+    return holds.has(Reason.MAINTENANCE_WINDOW)
+        || (holds.has(Reason.WAITS_FOR_ORDER) && BarrierBypass.releases(node))
+        || (holds.has(Reason.OTHER_NODE_UNHEALTHY) && UnhealthyNodeCheck.releases(node));
   }
 
   /// The watch stays open between stages, because reopening it takes a list and a TLS handshake.
@@ -204,12 +230,18 @@ public record NodePlan(
         && !node.ignored()
         && node.untolerated().isEmpty()
         && node.record().drainBlocked().isEmpty()
+        && !node.node().marks().unverified().present()
         && !dependsOnPods(node, slot)
         && !anyUninstall(node);
   }
 
   /// Before its turn, a schedulable node's pods matter only if some are protected.
   private static boolean dependsOnPods(NodeContext node, Slot slot) {
+    if (!node.settled()
+        && PolicyExemption.candidate(node)
+        && !PolicyExemption.policies(node).isEmpty()) {
+      return true;
+    }
     return node.drain().needed()
         && (slot.running()
             || node.node().unschedulable()

@@ -34,13 +34,14 @@ final class NodeStatuses {
             holds.has(Reason.IGNORED),
             holds.has(Effect.BLOCK),
             holds.has(Reason.WAITS_FOR_ORDER),
-            FailedStages.timeOut(node, entries) || node.drain().timedOut(),
+            FailedStages.timeOut(node, entries) || node.drain().timedOut() || healthTimedOut(node),
             holds.has(Reason.POLICY_MISSING),
-            node.member()
-                && (node.unfinishedJob()
-                    || (slot.running()
-                        && (anyEntry || draining)
-                        && !MaintenanceCheck.among(holds))))
+            (node.stagesEnded() && node.health().pending())
+                || (node.member()
+                    && (node.unfinishedJob()
+                        || (slot.running()
+                            && (anyEntry || draining)
+                            && !MaintenanceCheck.among(holds)))))
         .status();
   }
 
@@ -53,7 +54,7 @@ final class NodeStatuses {
       Slot slot) {
     NodeConditions stored = node.node().conditionsOf(node.context().name());
     boolean notReady = !complete;
-    boolean erroring = anyErroring(node, entries);
+    boolean erroring = anyErroring(node, entries) || healthTimedOut(node);
     if (stored.present() && stored.notReady() == notReady && stored.erroring() == erroring) {
       return;
     }
@@ -108,5 +109,9 @@ final class NodeStatuses {
       }
     }
     return false;
+  }
+
+  private static boolean healthTimedOut(NodeContext node) {
+    return node.stagesEnded() && node.health().timedOut();
   }
 }

@@ -7,12 +7,14 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /// Collects one node's record changes, ordered actions and wait reasons while the rules run.
 final class NodeWork {
@@ -32,6 +35,7 @@ final class NodeWork {
   private Records records = Records.STORED;
   private boolean disrupts;
   private boolean held;
+  private UnaryOperator<Verification.Reboot> reboot = UnaryOperator.identity();
   private Instant retryAt = Instant.MAX;
   private final SortedSet<String> judged = new TreeSet<>();
   private final SortedSet<String> voided = new TreeSet<>();
@@ -119,6 +123,28 @@ final class NodeWork {
 
   boolean disrupts() {
     return disrupts;
+  }
+
+  /// Notes that a new reboot starts.
+  void startReboot() {
+    reboot =
+        _ ->
+            new Verification.Reboot(
+                node.node().bootId(), node.context().now().truncatedTo(ChronoUnit.SECONDS), false);
+  }
+
+  /// Notes that a reboot's Job has succeeded.
+  void completeReboot() {
+    reboot =
+        last ->
+            last.equals(Verification.Reboot.NONE)
+                ? last
+                : new Verification.Reboot(last.bootId(), last.started(), true);
+  }
+
+  /// The node's last reboot after this reconcile.
+  Verification.Reboot reboot(Verification.Reboot stored) {
+    return reboot.apply(stored);
   }
 
   /// Notes a wait that depends on other nodes, and ends at that time if nothing else happens.

@@ -57,6 +57,7 @@ public final class RequeueAfter {
   static Instant changesAt(NodeContext node, Slot slot) {
     Earliest next = new Earliest(node.context().now(), Instant.MAX);
     next.orAt(slot.holds().until());
+    next.orAt(node.health().changesAt());
     jobs(node, next);
     drain(node, next);
     return next.at;

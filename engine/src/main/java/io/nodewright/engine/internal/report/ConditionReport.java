@@ -139,7 +139,10 @@ final class ConditionReport {
     for (PlannedNode each : notable) {
       NodeContext node = each.node();
       // The blockers of a held node go stale. With unreadable state they are all that is known.
-      boolean current = each.holds().open() || each.holds().has(Reason.STATE_UNREADABLE);
+      boolean current =
+          each.holds().open()
+              || each.holds().has(Reason.STATE_UNREADABLE)
+              || DrainWait.outlastsHold(node, each.holds());
       if (current && !node.record().drainBlocked().isEmpty()) {
         blockers.put(node.name(), node.record().drainBlocked());
         waits.add(DrainWait.forRecordedBlockers(node));

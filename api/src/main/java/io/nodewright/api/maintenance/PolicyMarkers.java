@@ -1,0 +1,42 @@
+package io.nodewright.api.maintenance;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.nodewright.api.Keys;
+import io.nodewright.api.value.Absent;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import java.util.Collection;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The ConfigMaps by which the operator knows of MaintenancePolicies that it may no longer list.
+/// Each is owned by its policy, so the garbage collector deletes it without the operator's help.
+public final class PolicyMarkers {
+  private PolicyMarkers() {}
+
+  /// The marker of a policy, in the operator's namespace.
+  public static ConfigMap of(MaintenancePolicyView policy, String namespace) {
+    return new ConfigMapBuilder()
+        .withNewMetadata()
+        .withName("maintenancepolicy-" + policy.uid())
+        .withNamespace(namespace)
+        .addToLabels(Keys.POLICY_MARKER, Keys.TRUE)
+        .addNewOwnerReference()
+        .withApiVersion(Keys.GROUP_VERSION)
+        .withKind("MaintenancePolicy")
+        .withName(policy.name())
+        .withUid(policy.uid())
+        .endOwnerReference()
+        .endMetadata()
+        .build();
+  }
+
+  /// The names of the policies that own a marker, by UID.
+  public static SortedMap<String, String> owners(Collection<ConfigMap> markers) {
+    SortedMap<String, String> owners = new TreeMap<>();
+    markers.stream()
+        .flatMap(each -> Absent.list(each.getMetadata().getOwnerReferences()).stream())
+        .forEach(owner -> owners.put(owner.getUid(), owner.getName()));
+    return owners;
+  }
+}

@@ -1,0 +1,72 @@
+package io.nodewright.controller.cache;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nodewright.api.Keys;
+import io.nodewright.api.maintenance.PolicyMarkers;
+import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Query;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Remembers across restarts which MaintenancePolicies exist, so that losing the permission to list
+/// them does not look like having none.
+final class SeenPolicies {
+  private static final Logger LOG = LoggerFactory.getLogger(SeenPolicies.class);
+  private static final int ALREADY_EXISTS = 409;
+
+  private final KubeApi api;
+  private final String namespace;
+
+  /// UIDs of the policies that have a marker.
+  private final Set<String> marked = ConcurrentHashMap.newKeySet();
+
+  SeenPolicies(KubeApi api, String namespace) {
+    this.api = api;
+    this.namespace = namespace;
+  }
+
+  /// Creates the policy's marker. A failure is retried with the next call, and holds nothing.
+  void mark(MaintenancePolicyView policy) {
+    if (marked.contains(policy.uid())) {
+      return;
+    }
+    try {
+      api.create(PolicyMarkers.of(policy, namespace));
+      marked.add(policy.uid());
+    } catch (FenceClosed e) {
+      LOG.debug("did not record a MaintenancePolicy: not the leader");
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == ALREADY_EXISTS) {
+        marked.add(policy.uid());
+      } else {
+        (Failure.of(e).kind() == Failure.Kind.REFUSED ? LOG.atWarn() : LOG.atDebug())
+            .addKeyValue("maintenancepolicy", policy.name())
+            .addKeyValue("error", Failure.of(e).message())
+            .log("failed to create the ConfigMap that records the MaintenancePolicy; retrying");
+      }
+    }
+  }
+
+  /// Reads the markers, and returns their policies' names.
+  SortedSet<String> read() {
+    SortedMap<String, String> owners =
+        PolicyMarkers.owners(
+            api.list(Query.in(namespace, ConfigMap.class).withLabel(Keys.POLICY_MARKER)));
+    marked.addAll(owners.keySet());
+    return new TreeSet<>(owners.values());
+  }
+
+  /// Whether the policy has had a marker, whose absence then means that it was deleted.
+  boolean wasMarked(MaintenancePolicyView policy) {
+    return marked.contains(policy.uid());
+  }
+}

@@ -1,0 +1,114 @@
+package io.nodewright.controller.maintenance;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.controller.port.HealthProbe;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.engine.maintenance.HealthFacts.Trial;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/// Tries each policy's node checks on nodes that are in service, so that a check that can never
+/// pass is reported before any node is disrupted. It holds nothing: a rollout may be what makes it
+/// pass.
+final class CheckTrials {
+  private static final int SAMPLE = 10;
+  private static final Duration RETRY = Duration.ofMinutes(1);
+
+  private final KubeApi api;
+  private final Scheduler scheduler;
+  private final HealthProbe probe;
+
+  /// By policy UID. Only the allocation task uses it.
+  private final Map<String, Result> results = new HashMap<>();
+
+  /// @param at on the monotonic clock
+  private record Result(long generation, long at, Trial trial) {}
+
+  CheckTrials(KubeApi api, Scheduler scheduler, HealthProbe probe) {
+    this.api = api;
+    this.scheduler = scheduler;
+    this.probe = probe;
+  }
+
+  /// Tries new and edited policies, and those that did not pass a while ago.
+  void run(FleetSnapshot seen) {
+    Collection<MaintenancePolicyView> policies = seen.maintenancePolicies().values();
+    results.keySet().retainAll(policies.stream().map(MaintenancePolicyView::uid).toList());
+    for (MaintenancePolicyView policy : policies) {
+      if (due(policy)) {
+        results.put(
+            policy.uid(),
+            new Result(
+                policy.generation(), scheduler.nanoTime(), trial(policy, sample(policy, seen))));
+      }
+    }
+  }
+
+  Trial result(MaintenancePolicyView policy) {
+    return Optional.ofNullable(results.get(policy.uid())).map(Result::trial).orElse(Trial.NONE);
+  }
+
+  private boolean due(MaintenancePolicyView policy) {
+    Result last = results.get(policy.uid());
+    if (last == null || last.generation() != policy.generation()) {
+      return true;
+    }
+    boolean passed = last.trial().tried() && last.trial().failure().isEmpty();
+    return !passed && scheduler.nanoTime() - last.at() >= RETRY.toNanos();
+  }
+
+  /// Spread over the names, which tend to group similar nodes.
+  private static List<String> sample(MaintenancePolicyView policy, FleetSnapshot seen) {
+    List<String> names =
+        seen.nodes().values().stream()
+            .filter(
+                node ->
+                    node.ready()
+                        && node.linux()
+                        && policy.spec().nodeSelector().matches(node.labels()))
+            .map(NodeView::name)
+            .toList();
+    int size = Math.min(SAMPLE, names.size());
+    return IntStream.range(0, size).mapToObj(i -> names.get(i * names.size() / size)).toList();
+  }
+
+  private Trial trial(MaintenancePolicyView policy, List<String> sample) {
+    SortedMap<String, String> unproven = new TreeMap<>(policy.spec().nodeChecks());
+    SortedMap<String, String> examples = new TreeMap<>();
+    int tried = 0;
+    for (String name : sample) {
+      Node node = unproven.isEmpty() ? null : api.get(Ref.node(name)).orElse(null);
+      if (node != null) {
+        tried++;
+        unproven
+            .entrySet()
+            .removeIf(
+                check -> {
+                  Optional<String> failure = probe.evaluate(check.getValue(), node);
+                  failure.ifPresent(
+                      text -> examples.putIfAbsent(check.getKey(), name + ": " + text));
+                  return failure.isEmpty();
+                });
+      }
+    }
+    if (tried == 0 || unproven.isEmpty()) {
+      return new Trial(tried > 0, "");
+    }
+    return new Trial(
+        true,
+        "check %s fails on all %d node(s) that were tried, such as %s. Unless the work makes it pass, the first node to return will hold its rollout"
+            .formatted(unproven.firstKey(), tried, examples.get(unproven.firstKey())));
+  }
+}

@@ -1,0 +1,42 @@
+package io.nodewright.controller.maintenance;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.Times;
+import io.nodewright.engine.maintenance.Verification;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds node conditions from before a reboot. The kubelet leaves those of other components, such
+/// as node-problem-detector, as they were until the component runs again.
+final class StaleConditions {
+  /// The network plugin or cloud controller sets it once, and need not repeat it.
+  private static final String NEVER_REPEATED = "NetworkUnavailable";
+
+  private StaleConditions() {}
+
+  /// Why the expression cannot be trusted yet: it names a condition that has no newer heartbeat.
+  static Optional<String> readBy(String expression, Node node, Verification.Reboot reboot) {
+    if (!reboot.completed() || node.getStatus() == null) {
+      return Optional.empty();
+    }
+    return Absent.list(node.getStatus().getConditions()).stream()
+        .filter(each -> names(expression, each) && !NEVER_REPEATED.equals(each.getType()))
+        .filter(
+            each ->
+                Times.parse(each.getLastHeartbeatTime())
+                    .filter(reboot.started()::isAfter)
+                    .isPresent())
+        .map(
+            each ->
+                "condition %s was last reported at %s, before the reboot"
+                    .formatted(each.getType(), each.getLastHeartbeatTime()))
+        .findFirst();
+  }
+
+  private static boolean names(String expression, NodeCondition condition) {
+    return Stream.of("'", "\"")
+        .anyMatch(quote -> expression.contains(quote + condition.getType() + quote));
+  }
+}

@@ -1,0 +1,37 @@
+package io.nodewright.controller.maintenance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.nodewright.engine.maintenance.Verification;
+import java.time.Instant;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StaleConditionsTest {
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a condition from before the reboot is stale, GpuHealthy, GpuHealthy, 09:59:00, true, true",
+    "a newer heartbeat is not, GpuHealthy, GpuHealthy, 10:03:00, true, false",
+    "nor is a condition that the check does not name, GpuHealthy, Ready, 09:59:00, true, false",
+    "an abandoned reboot makes nothing stale, GpuHealthy, GpuHealthy, 09:59:00, false, false",
+    "NetworkUnavailable is never repeated, NetworkUnavailable, NetworkUnavailable, 09:59:00, true, false"
+  })
+  void conditions(
+      String title, String type, String named, String heartbeat, boolean completed, boolean stale) {
+    Node node =
+        new NodeBuilder()
+            .withNewStatus()
+            .addNewCondition()
+            .withType(type)
+            .withLastHeartbeatTime("2030-01-01T" + heartbeat + "Z")
+            .endCondition()
+            .endStatus()
+            .build();
+    var reboot = new Verification.Reboot("old", Instant.parse("2030-01-01T10:00:00Z"), completed);
+    String expression = "node.status.conditions.exists(c, c.type == '%s')".formatted(named);
+    assertEquals(stale, StaleConditions.readBy(expression, node, reboot).isPresent(), title);
+  }
+}

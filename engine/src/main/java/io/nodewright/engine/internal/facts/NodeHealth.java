@@ -1,0 +1,112 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.Verification.State;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.snapshot.NodeView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/// The health checks that a NodeWright's work on one node has yet to pass. They are part of that
+/// work: the node is not complete, and stays in its batch.
+public final class NodeHealth {
+  /// How long a failing node keeps a deletion waiting, or other nodes cordoned. Checks often fail
+  /// for a few minutes after a reboot.
+  public static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  /// Ends a deletion's wait for checks that cannot run. Longer than a reboot.
+  private static final Duration UNCHECKED = Duration.ofHours(1);
+
+  private static final NodeHealth NONE = new NodeHealth(ByName.empty(), false, false);
+
+  /// By policy.
+  private final SortedMap<String, Verification> awaited;
+
+  private final boolean soaking;
+  private final boolean deleting;
+
+  private NodeHealth(SortedMap<String, Verification> awaited, boolean soaking, boolean deleting) {
+    this.awaited = awaited;
+    this.soaking = soaking;
+    this.deleting = deleting;
+  }
+
+  public static NodeHealth of(ReconcileContext context, NodeView node) {
+    boolean deleting = context.view().deleting();
+    if (node.verifications().isEmpty() || (deleting && node.ignored())) {
+      return NONE;
+    }
+    SortedMap<String, Verification> awaited = new TreeMap<>(node.verifications());
+    awaited
+        .values()
+        .removeIf(
+            each ->
+                !each.awaitedBy(context.name())
+                    || (deleting && !context.now().isBefore(abandonedAt(each))));
+    boolean soaking =
+        node.verifications().values().stream()
+            .anyMatch(
+                each ->
+                    each.state() == State.PASSED
+                        && each.terms().holdBatch()
+                        && each.nodeWrights().contains(context.name()));
+    return new NodeHealth(awaited, soaking && !deleting && !node.ignored(), deleting);
+  }
+
+  /// When a deletion stops waiting.
+  private static Instant abandonedAt(Verification verification) {
+    return switch (verification.state()) {
+      case PENDING -> verification.since().plus(UNCHECKED);
+      case FAILING -> verification.since().plus(PATIENCE);
+      case PASSED, TIMED_OUT -> verification.since();
+    };
+  }
+
+  /// Whether a check has yet to pass.
+  public boolean pending() {
+    return !awaited.isEmpty();
+  }
+
+  /// Whether the latest result is a failure, even if a fix has started since.
+  public boolean unhealthy() {
+    return any(each -> !each.failure().isEmpty());
+  }
+
+  public boolean timedOut() {
+    return any(each -> each.state() == State.TIMED_OUT);
+  }
+
+  /// Whether the NodeWright's cordon stays although its stages have ended.
+  public boolean keepsCordon() {
+    return any(each -> each.terms().keepCordon());
+  }
+
+  /// Whether the node's batch has to wait for a result.
+  public boolean holdsBatch() {
+    return pending() || soaking;
+  }
+
+  private boolean any(Predicate<Verification> test) {
+    return pending() && awaited.values().stream().anyMatch(test);
+  }
+
+  /// The checks that have yet to pass, by policy.
+  public SortedMap<String, Verification> awaited() {
+    return Collections.unmodifiableSortedMap(awaited);
+  }
+
+  /// When time alone changes these answers; [Instant#MAX] for never.
+  public Instant changesAt() {
+    return deleting
+        ? awaited.values().stream()
+            .map(NodeHealth::abandonedAt)
+            .min(Comparator.naturalOrder())
+            .orElse(Instant.MAX)
+        : Instant.MAX;
+  }
+}

@@ -1,0 +1,61 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.gate.RuntimeTaint;
+import io.nodewright.engine.maintenance.ControlPlane;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.snapshot.EngineSettings;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.List;
+import java.util.Optional;
+
+/// Which nodes MaintenancePolicies leave alone: those that are not yet in service. The
+/// runtime-required taint does not prove that, because it is also added to nodes that run pods.
+public final class PolicyExemption {
+  private PolicyExemption() {}
+
+  /// Whether the node is exempt if it runs no workloads. The control plane runs as static pods, so
+  /// its nodes never are.
+  public static boolean candidate(NodeView node, EngineSettings settings) {
+    return !node.taints().isEmpty()
+        && !new RuntimeTaint(settings.runtimeRequiredTaint(), settings.legacyEnabled())
+            .recognised(node.taints())
+            .isEmpty()
+        && !ControlPlane.isMember(node.labels());
+  }
+
+  public static boolean applies(NodeContext node) {
+    return candidate(node)
+        && !node.rollout().drain().serving()
+        && (DisruptiveWork.begun(node) || empty(node));
+  }
+
+  /// Whether the answer depends on pods that have not been listed.
+  public static boolean unknown(NodeContext node) {
+    return candidate(node)
+        && !node.rollout().drain().serving()
+        && !DisruptiveWork.begun(node)
+        && pods(node).isEmpty();
+  }
+
+  /// Whether the node is known to run no workloads.
+  public static boolean empty(NodeContext node) {
+    return pods(node).filter(all -> all.stream().noneMatch(PodView::workload)).isPresent();
+  }
+
+  public static boolean candidate(NodeContext node) {
+    return candidate(node.node(), node.context().settings());
+  }
+
+  private static Optional<List<PodView>> pods(NodeContext node) {
+    return Optional.ofNullable(node.context().seen().pods().onNodes().get(node.name()));
+  }
+
+  /// The names of the policies that select the node.
+  public static List<String> policies(NodeContext node) {
+    return node.context().seen().maintenancePolicies().values().stream()
+        .filter(policy -> policy.spec().nodeSelector().matches(node.node().labels()))
+        .map(MaintenancePolicyView::name)
+        .toList();
+  }
+}

@@ -1,0 +1,86 @@
+package io.nodewright.engine.maintenance;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeSet;
+
+/// What a node has to prove to one MaintenancePolicy after disruptive work. It is stored on the
+/// Node before that work starts, and removed after the soak.
+///
+/// @param nodeWrights whose work is being verified; none of them is complete until it has passed
+/// @param since when the state began
+/// @param failure the last failed check. It stays while a fix runs.
+/// @param reboot the last reboot of that work
+/// @param terms copied from the policy, so that they hold for readers that cannot list policies
+public record Verification(
+    List<String> nodeWrights,
+    State state,
+    Instant since,
+    String failure,
+    Reboot reboot,
+    Terms terms) {
+
+  /// Copies the names.
+  public Verification {
+    nodeWrights = List.copyOf(new TreeSet<>(nodeWrights));
+  }
+
+  /// The result so far, from best to worst.
+  public enum State {
+    /// The checks pass, and the node is soaking.
+    PASSED("Passed"),
+    /// The checks have not run since the work.
+    PENDING("Pending"),
+    /// The node is not Ready or fails a check.
+    FAILING("Failing"),
+    /// It has been failing for the policy's `healthTimeout`.
+    TIMED_OUT("TimedOut");
+
+    private final String word;
+
+    State(String word) {
+      this.word = word;
+    }
+
+    /// The name in the annotation.
+    public String word() {
+      return word;
+    }
+  }
+
+  /// Tells data from before a reboot apart from data after it.
+  ///
+  /// @param bootId the Node's boot ID before the reboot
+  /// @param completed false while the reboot may still be abandoned
+  public record Reboot(String bootId, Instant started, boolean completed) {
+    /// The work has not rebooted the node.
+    public static final Reboot NONE = new Reboot("", Instant.EPOCH, false);
+  }
+
+  /// What the policy asks of a NodeWright meanwhile.
+  ///
+  /// @param keepCordon whether the node stays cordoned until it has passed
+  /// @param holdBatch whether it stays in its batch through the soak, so that a late failure is
+  ///   scored
+  public record Terms(boolean keepCordon, boolean holdBatch) {
+    /// The terms of a policy.
+    public static Terms of(Guardrails policy) {
+      return new Terms(policy.uncordonAfterHealthy(), policy.healthTimeout().isPositive());
+    }
+  }
+
+  /// Whether the NodeWright is incomplete on the node until this has passed.
+  public boolean awaitedBy(String nodeWright) {
+    return state != State.PASSED && nodeWrights.contains(nodeWright);
+  }
+
+  /// Whether the node has been failing since [#since].
+  public boolean failing() {
+    return state == State.FAILING || state == State.TIMED_OUT;
+  }
+
+  /// A copy with another reboot.
+  public Verification withReboot(Reboot last) {
+    return new Verification(nodeWrights, state, since, failure, last, terms);
+  }
+}
