@@ -29,7 +29,8 @@ public final class GarbageCollector {
   private static final String ORPHAN = "orphan";
   private static final Duration SOON = Duration.ofMillis(100);
   private static final List<Kind<?>> OWNABLE = List.of(Kind.JOB, Kind.POD, Kind.CONFIG_MAP);
-  private static final List<Kind<?>> OWNERS = List.of(Kind.NODEWRIGHT, Kind.JOB);
+  private static final List<Kind<?>> OWNERS =
+      List.of(Kind.NODEWRIGHT, Kind.JOB, Kind.MAINTENANCE_POLICY);
 
   private final EventQueue queue;
   private final ApiServer server;

@@ -19,6 +19,7 @@ import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.simulation.operator.Writer;
+import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterState {
 
   private final ApiServer server;
+  private final BegunWork begun = new BegunWork();
   private final Map<Fact, Instant> since = new HashMap<>();
   private final Map<Fact, Instant> ceased = new HashMap<>();
   private final Map<Vouched, PackageRecord> vouched = new HashMap<>();
@@ -61,6 +63,7 @@ public final class ClusterState {
 
   /// Takes a change in.
   public void apply(Change<?> change) {
+    begun.apply(this, change);
     if (!Writer.isOperator(change.who())) {
       boolean counts =
           change.kind() != Kind.NODE || !sameForUs((Node) change.before(), (Node) change.after());
@@ -85,6 +88,10 @@ public final class ClusterState {
   /// When a fact ceased to be true; never, when it is true or has not been.
   Instant ceased(Fact fact) {
     return ceased.getOrDefault(fact, Instant.MIN);
+  }
+
+  BegunWork begun() {
+    return begun;
   }
 
   /// When a NodeWright was gone last.
@@ -230,6 +237,14 @@ public final class ClusterState {
     return entries.values().stream().anyMatch(entry -> sameName(entry, spec));
   }
 
+  /// Whether a reset has left the package on the host.
+  private boolean remembered(PackageSpec spec, Node node, NodeWrightView nodeWright) {
+    String text =
+        Absent.map(node.getMetadata().getAnnotations()).get(Keys.managed(nodeWright.name()));
+    return text != null
+        && recorded(spec, NodeState.entriesOf(records.computeIfAbsent(text, NodeStates::read)));
+  }
+
   private static boolean sameName(PackageRecord entry, PackageSpec spec) {
     return entry.ref().name().equals(spec.name());
   }
@@ -244,7 +259,9 @@ public final class ClusterState {
       return false;
     }
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
-      if (uninstallRequested(nodeWright, spec) ? recorded(spec, entries) : !done(spec, entries)) {
+      if (uninstallRequested(nodeWright, spec)
+          ? recorded(spec, entries) || remembered(spec, node, nodeWright)
+          : !done(spec, entries)) {
         return false;
       }
     }
@@ -263,7 +280,8 @@ public final class ClusterState {
         .anyMatch(
             spec ->
                 switch (record) {
-                  case NodeState.Known(var entries) -> recorded(spec, entries);
+                  case NodeState.Known(var entries) ->
+                      recorded(spec, entries) || remembered(spec, node, nodeWright);
                   case NodeState.Unreadable _ -> true;
                 });
   }
@@ -300,7 +318,10 @@ public final class ClusterState {
         Fact.ignored(name),
         Keys.TRUE.equals(Absent.map(after.getMetadata().getLabels()).get(Keys.IGNORE)),
         change.at());
-    set(Fact.tainted(name), hasTaint(after, "example.com/"), change.at());
+    set(
+        Fact.tainted(name),
+        hasTaint(after, "example.com/") || hasTaint(after, UserAction.TaintForRemoval.KEY),
+        change.at());
     set(
         Fact.lost(name),
         hasTaint(after, "node.kubernetes.io/not-ready")

@@ -68,7 +68,10 @@ final class ConfigEditsWait implements Invariant {
                 node -> Stream.ofNullable(moment.state().entries(node, view.name()).get(map.ref())))
             .filter(entry -> entry.inUninstallCycle() || delivered.matches(entry.configDigest()))
             .toList();
-    boolean failing = records.stream().anyMatch(entry -> entry.state() == StageState.ERRORING);
+    boolean failing =
+        records.stream().anyMatch(entry -> entry.state() == StageState.ERRORING)
+            || moment.state().selected(view).stream()
+                .anyMatch(node -> moment.state().begun().failedAfter(view.name(), node));
     return records.stream()
         .filter(entry -> entry.inUninstallCycle() || (!failing && entry.state().open()))
         .findFirst()

@@ -38,10 +38,12 @@ final class DrainsEndWithWindow implements Invariant {
 
   private final Maintenance maintenance;
   private final Windows windows;
+  private final ExemptNodes exempt;
   private final Map<String, Drain> drains = new HashMap<>();
   private final Map<String, Instant> podsCreated = new HashMap<>();
 
-  DrainsEndWithWindow(Maintenance maintenance, Windows windows) {
+  DrainsEndWithWindow(Maintenance maintenance, Windows windows, ExemptNodes exempt) {
+    this.exempt = exempt;
     this.maintenance = maintenance;
     this.windows = windows;
   }
@@ -81,7 +83,7 @@ final class DrainsEndWithWindow implements Invariant {
 
   private boolean governed(Node node) {
     String zone = Absent.map(node.getMetadata().getLabels()).getOrDefault("zone", "");
-    return !GateKept.gated(node)
+    return !exempt.contains(node.getMetadata().getName())
         && maintenance.limits().stream().anyMatch(limit -> limit.selects(zone));
   }
 

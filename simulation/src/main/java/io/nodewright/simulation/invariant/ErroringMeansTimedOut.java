@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /// LX12: a node's status turns `erroring` only when a stage has no retry left: its entry is
 /// erroring, and no unfinished Job works on it, for one that only waits to be counted as failed
-/// does not. A drain that has begun may have timed out.
+/// does not. A drain that has begun, or a health check, may have timed out.
 final class ErroringMeansTimedOut implements Invariant {
 
   private static final String ERRORING = "erroring";
@@ -40,7 +40,8 @@ final class ErroringMeansTimedOut implements Invariant {
     }
     findings.checked(id());
     boolean timedOut =
-        now.containsKey(Keys.drainStart(nodeWright.get()))
+        now.getOrDefault(Keys.UNVERIFIED, "").contains("TimedOut")
+            || now.containsKey(Keys.drainStart(nodeWright.get()))
             || moment.state().entries(after, nodeWright.get()).values().stream()
                 .filter(entry -> entry.state() == StageState.ERRORING)
                 .anyMatch(

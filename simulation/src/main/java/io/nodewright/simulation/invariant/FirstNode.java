@@ -158,6 +158,9 @@ final class FirstNode implements Invariant {
     lastUserChange = moment.at();
     packages.forEach(
         (of, rollouts) -> {
+          if (change.before() == null && of.nodeWright().equals(change.name())) {
+            rollouts.inherit();
+          }
           if (of.nodeWright().equals(change.name())
               && !version(change.before(), of).equals(version(change.after(), of))) {
             rollouts.mayRestart(moment.at());

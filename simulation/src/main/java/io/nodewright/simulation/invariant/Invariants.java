@@ -25,6 +25,7 @@ public final class Invariants {
   private final Duration asked;
   private final ClusterState state;
   private final HostAudit audit;
+  private final ExemptNodes exempt = new ExemptNodes();
   private final Findings findings;
   private final List<Invariant> all;
 
@@ -50,8 +51,9 @@ public final class Invariants {
             new Budget(Lag.clock(scenario)),
             new MembersWork(),
             new CordonsWithinBudget(),
-            new MaintenanceLimits(scenario, windows),
-            new DrainsEndWithWindow(scenario.maintenance(), windows),
+            new MaintenanceLimits(scenario, windows, exempt),
+            new DrainsEndWithWindow(scenario.maintenance(), windows, exempt),
+            new HealthIsPartOfWork(scenario.maintenance(), exempt),
             new HostsRunTheSpec(audit),
             new PendingConfigHolds(audit),
             new WithdrawnEdits(delays),
@@ -102,6 +104,7 @@ public final class Invariants {
   /// A change was stored: it is checked, and then part of the cluster state.
   public void changed(Change<?> change) {
     Moment moment = moment();
+    exempt.observe(moment, change);
     all.forEach(each -> each.changed(moment, change, findings));
     state.apply(change);
     audit.applied(change);

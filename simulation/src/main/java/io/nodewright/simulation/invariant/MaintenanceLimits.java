@@ -1,60 +1,45 @@
 package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.maintenance.MaintenancePolicies;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.simulation.scenario.Maintenance;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Each new cordon respects the budget (V-unavailable), topology (V-topology) and windows
-/// (V-window) of the node's MaintenancePolicies. This reads the nodes, never the operator's slots.
-/// A node that is soaking or unhealthy counts as unavailable. One with the runtime-required taint
-/// is exempt.
+/// Each new cordon respects the budget (V-unavailable), topology (V-topology), windows (V-window)
+/// and control-plane limit (V-quorum) of the node's MaintenancePolicies. This reads the nodes, not
+/// the operator's slots. A node that is soaking, unhealthy, departing or deleted in mid-work counts
+/// as unavailable.
 final class MaintenanceLimits implements Invariant {
+  /// Less than the operator keeps the slot of a deleted node, whatever its clock says.
+  private static final Duration KEPT = Duration.ofMinutes(5);
+
   private final Maintenance maintenance;
   private final Windows windows;
   private final ReturnedNodes returned;
+  private final ExemptNodes exempt;
 
-  /// Nodes that were cordoned while exempt. They took no slot, so no other cordon waited for them.
-  private final Set<String> exempt = new HashSet<>();
+  /// Nodes that were deleted while they had a `Working` slot, by policy and node.
+  private final Map<List<String>, Vanished> vanished = new HashMap<>();
+
+  private record Vanished(String zone, Instant at) {}
 
   /// When someone else last changed what matters here about each node.
   private final Map<String, Instant> foreignChanges = new HashMap<>();
 
-  private record Facts(String zone, boolean unavailable, boolean cordonedByUs, boolean ignored) {
-    static Facts of(Node node) {
-      Map<String, String> labels = Absent.map(node.getMetadata().getLabels());
-      boolean ready =
-          node.getStatus() != null
-              && Absent.list(node.getStatus().getConditions()).stream()
-                  .anyMatch(
-                      each -> each.getType().equals("Ready") && each.getStatus().equals("True"));
-      boolean cordoned =
-          node.getSpec() != null && Absent.flag(node.getSpec().getUnschedulable(), false);
-      return new Facts(
-          labels.getOrDefault("zone", ""),
-          cordoned || !ready,
-          Absent.map(node.getMetadata().getAnnotations()).keySet().stream()
-              .anyMatch(key -> key.startsWith(Keys.PREFIX + "cordon_")),
-          labels.containsKey(Keys.IGNORE));
-    }
-
-    boolean under(Maintenance.Limit limit) {
-      return limit.selects(zone);
-    }
-  }
-
-  MaintenanceLimits(Scenario scenario, Windows windows) {
+  MaintenanceLimits(Scenario scenario, Windows windows, ExemptNodes exempt) {
+    this.exempt = exempt;
     maintenance = scenario.maintenance();
     this.windows = windows;
     returned = new ReturnedNodes(Lag.clock(scenario));
@@ -75,14 +60,20 @@ final class MaintenanceLimits implements Invariant {
         .map(JobFacts::key)
         .filter(job -> job.stage().isInterrupt() && !exempt.contains(job.node()))
         .ifPresent(job -> returned.interrupted(job.node()));
-    if (change.before() instanceof Node && change.after() == null) {
+    if (change.before() instanceof Node gone && change.after() == null) {
       returned.release(change.name());
+      vanish(moment, gone);
+    }
+    if (change.kind() == Kind.MAINTENANCE_POLICY && !Moment.byOperator(change)) {
+      // Without its Node, a slot is lost with the status.
+      vanished.clear();
     }
     if (!(change.after() instanceof Node stored)) {
       return;
     }
-    Facts after = Facts.of(stored);
-    Facts before = change.before() instanceof Node old ? Facts.of(old) : after;
+    vanished.keySet().removeIf(key -> key.getLast().equals(change.name()));
+    PolicyNode after = PolicyNode.of(stored);
+    PolicyNode before = change.before() instanceof Node old ? PolicyNode.of(old) : after;
     track(stored, before, after, moment.at());
     if (!Moment.byOperator(change)) {
       if (!before.equals(after)) {
@@ -96,22 +87,72 @@ final class MaintenanceLimits implements Invariant {
       maintenance.limits().stream()
           .filter(after::under)
           .forEach(limit -> check(limit, change.name(), after.zone(), moment, findings));
+      if (after.controlPlane() && maintenance.limits().stream().anyMatch(after::under)) {
+        checkQuorum(change.name(), moment, findings);
+      }
     }
   }
 
-  private void track(Node node, Facts before, Facts after, Instant at) {
+  private void track(Node node, PolicyNode before, PolicyNode after, Instant at) {
     String name = node.getMetadata().getName();
     returned.observeHealth(node, at);
-    if (!after.cordonedByUs()) {
-      exempt.remove(name);
-    } else if (GateKept.gated(node)) {
-      exempt.add(name);
-    }
+
     if (after.ignored() || exempt.contains(name) || !before.zone().equals(after.zone())) {
       returned.release(name);
     } else if (before.cordonedByUs() && !after.cordonedByUs()) {
       returned.uncordoned(name, at);
     }
+  }
+
+  private void vanish(Moment moment, Node node) {
+    String name = node.getMetadata().getName();
+    PolicyNode facts = PolicyNode.of(node);
+    for (MaintenancePolicy policy : moment.state().server().list(Kind.MAINTENANCE_POLICY)) {
+      MaintenanceSlot slot = MaintenancePolicies.view(policy).status().slots().get(name);
+      if (slot != null
+          && slot.phase() == MaintenanceSlot.Phase.WORKING
+          && facts.cordonedByUs()
+          && !facts.ignored()
+          && known(moment, name)
+          && moment.state().jobs().stream()
+              .anyMatch(
+                  job ->
+                      job.unfinished()
+                          && job.key().node().equals(name)
+                          && job.key().stage().isInterrupt())) {
+        vanished.put(
+            List.of(policy.getMetadata().getName(), name), new Vanished(facts.zone(), moment.at()));
+      }
+    }
+  }
+
+  private void checkQuorum(String cordoned, Moment moment, Findings findings) {
+    findings.checked("V-quorum");
+    moment
+        .state()
+        .nodes()
+        .forEach(
+            (name, node) -> {
+              PolicyNode other = PolicyNode.of(node);
+              boolean down =
+                  !other.ready()
+                      || other.departing()
+                      || (other.cordoned()
+                          && other.cordonedByUs()
+                          && !other.ignored()
+                          && !returned.mayBeUnhealthy(cordoned, moment));
+              if (!name.equals(cordoned)
+                  && other.controlPlane()
+                  && down
+                  && known(moment, name)
+                  && !exempt.contains(name)) {
+                findings.violated(
+                    "V-quorum",
+                    moment.at(),
+                    "control-plane node %s is cordoned while %s is out of service"
+                        .formatted(cordoned, name));
+              }
+            });
   }
 
   private boolean known(Moment moment, String node) {
@@ -127,7 +168,7 @@ final class MaintenanceLimits implements Invariant {
         .nodes()
         .forEach(
             (name, node) -> {
-              Facts facts = Facts.of(node);
+              PolicyNode facts = PolicyNode.of(node);
               if (!facts.under(limit) || !known(moment, name) || exempt.contains(name)) {
                 return;
               }
@@ -139,6 +180,13 @@ final class MaintenanceLimits implements Invariant {
                 zones.add(facts.zone());
               }
             });
+    vanished.forEach(
+        (key, gone) -> {
+          if (key.getFirst().equals(limit.name()) && moment.at().isBefore(gone.at().plus(KEPT))) {
+            unavailable.add(key.getLast());
+            zones.add(gone.zone());
+          }
+        });
     String prefix = "%s is cordoned under %s: ".formatted(cordoned, limit);
     List.of(id(), "V-topology", "V-window").forEach(findings::checked);
     boolean limited = !returned.mayBeUnhealthy(cordoned, moment);

@@ -113,7 +113,7 @@ final class Order implements Invariant {
       return Optional.empty();
     }
     // A held config edit waits for other nodes, as a barrier does.
-    boolean passesEdits = passesBarriers(moment, node) && !other.deleting();
+    boolean passesEdits = passesBarriers(moment, subject, node) && !other.deleting();
     return waitsFor(moment, other, subject, node)
         .filter(name -> moment.known(Fact.holdsBack(other.name(), name)))
         .filter(name -> !passesEdits || moment.known(Fact.incomplete(other.name(), name)))
@@ -124,16 +124,17 @@ final class Order implements Invariant {
   /// The nodes on which the decision must have required `other` to be complete.
   static Stream<String> waitsFor(
       Moment moment, NodeWrightView other, NodeWrightView subject, Node node) {
-    boolean passes = passesBarriers(moment, node);
+    boolean passes = passesBarriers(moment, subject, node);
     return held(moment, other, subject, node)
         .filter(name -> !passes || name.equals(node.getMetadata().getName()))
         .filter(name -> moment.knewLatest("Node", name));
   }
 
-  /// A cordoned node under a MaintenancePolicy waits for no other node, which may need its slot.
-  static boolean passesBarriers(Moment moment, Node node) {
+  /// Work that has begun under a MaintenancePolicy waits for no other node, which may need its
+  /// slot.
+  static boolean passesBarriers(Moment moment, NodeWrightView subject, Node node) {
     return !moment.state().server().list(Kind.MAINTENANCE_POLICY).isEmpty()
-        && UncordonAlone.cordoned(node);
+        && moment.state().begun().on(subject.name(), node);
   }
 
   /// Names of the nodes on which another NodeWright holds the subject back from this node.

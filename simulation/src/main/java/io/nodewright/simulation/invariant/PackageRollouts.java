@@ -55,6 +55,11 @@ final class PackageRollouts {
     unattributedZero.clear();
   }
 
+  /// A re-created NodeWright continues the versions that nodes already have, whose 0 was spent.
+  void inherit() {
+    unattributedZero.addAll(versionOn.values());
+  }
+
   void mayRestart(Instant at) {
     restartPossible = at;
   }

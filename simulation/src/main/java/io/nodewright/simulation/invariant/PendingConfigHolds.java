@@ -55,7 +55,7 @@ final class PendingConfigHolds implements Invariant {
   private void begins(Moment moment, EntryChange entry, Findings findings) {
     NodeWrightView subject = moment.state().nodeWrights().get(entry.nodeWright());
     // A held edit waits for other nodes, as a barrier does.
-    if (subject == null || Order.passesBarriers(moment, entry.node())) {
+    if (subject == null || Order.passesBarriers(moment, subject, entry.node())) {
       return;
     }
     for (NodeWrightView other : moment.state().nodeWrights().values()) {

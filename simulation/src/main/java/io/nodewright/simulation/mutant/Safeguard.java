@@ -85,6 +85,10 @@ public enum Safeguard {
   TOPOLOGY("topology"),
   /// Disruptions start only in a maintenance window.
   WINDOWS("windows"),
+  /// A node is complete only once it has passed its MaintenancePolicy's health checks.
+  HEALTH_CHECKS("health-checks"),
+  /// With `uncordon: AfterHealthy`, it stays cordoned until then.
+  CORDON_UNTIL_HEALTHY("cordon-until-healthy"),
   /// Slots are stored by compare-and-swap.
   SLOT_VERSION("slot-version"),
   /// `Ready` waits for a changed configMap to reach the hosts.

@@ -168,9 +168,13 @@ public final class World {
                 : null,
             safeguards.on(Safeguard.WINDOWS) ? scenario.maintenance().night().windows() : null,
             limit.soakSeconds() + "s",
-            limit.healthCheck()
+            limit.healthCheck() && safeguards.on(Safeguard.HEALTH_CHECKS)
                 ? List.of(
                     new MaintenancePolicySpec.HealthCheck("label", HealthLabel.EXPRESSION, null))
+                : null,
+            limit.healthTimeoutSeconds() + "s",
+            limit.afterHealthy() && safeguards.on(Safeguard.CORDON_UNTIL_HEALTHY)
+                ? "AfterHealthy"
                 : null));
     return policy;
   }

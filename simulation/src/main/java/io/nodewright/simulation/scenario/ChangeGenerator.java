@@ -84,12 +84,13 @@ final class ChangeGenerator {
         random.roll(4, "scheduled") == 0 ? Night.SPRING_FORWARD : Night.ORDINARY,
         List.of(
             new Maintenance.Limit(
-                "all",
-                "",
-                1 + random.roll(2, "unavailable"),
-                1 + random.roll(2, "zones"),
-                random.pick(List.of(0, 10, 40), "soak"),
-                random.roll(3, "health check") == 0)));
+                    "all",
+                    "",
+                    1 + random.roll(2, "unavailable"),
+                    1 + random.roll(2, "zones"),
+                    random.pick(List.of(0, 10, 40), "soak"),
+                    random.roll(3, "health check") == 0)
+                .varied(random)));
   }
 
   private void addUnhealthyNode(List<Disturbance> disturbances) {

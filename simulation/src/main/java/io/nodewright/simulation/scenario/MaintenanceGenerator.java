@@ -23,12 +23,15 @@ final class MaintenanceGenerator {
             random.pick(List.of(Night.values()), "night"),
             List.of(
                 new Maintenance.Limit(
-                    "all",
-                    "",
-                    1 + random.roll(3, "all"),
-                    1 + random.roll(2, "zones"),
-                    10 * random.roll(2, "soak")),
-                new Maintenance.Limit("east", "east", 1 + random.roll(2, "east"), 1, 0)));
+                        "all",
+                        "",
+                        1 + random.roll(3, "all"),
+                        1 + random.roll(2, "zones"),
+                        10 * random.roll(2, "soak"),
+                        random.roll(2, "health check") == 0)
+                    .varied(random),
+                new Maintenance.Limit("east", "east", 1 + random.roll(2, "east"), 1, 0)
+                    .varied(random)));
     List<Disturbance> disturbances = new ArrayList<>(base.disturbances());
     int id = disturbances.stream().mapToInt(Disturbance::id).max().orElse(-1);
     for (UserAction action :
@@ -40,6 +43,7 @@ final class MaintenanceGenerator {
           new Disturbance.Act(
               id, random.between(Duration.ZERO, base.calm().dividedBy(2), "at", id), action));
     }
+    new PolicyDisturbances(random, base, nodes, disturbances).add();
     disturbances.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
     return new Scenario(
         base.seed(),

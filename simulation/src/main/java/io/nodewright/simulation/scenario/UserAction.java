@@ -133,6 +133,12 @@ public sealed interface UserAction {
   /// Makes a node fail the health check of MaintenancePolicies, or pass it again.
   record FailHealthCheck(String node, boolean on) implements UserAction {}
 
+  /// An autoscaler taints a node that it is about to remove, and does not cordon it.
+  record TaintForRemoval(String node) implements UserAction {
+    /// The taint's key.
+    public static final String KEY = "karpenter.sh/disrupted";
+  }
+
   /// A machine reboots.
   record Reboot(String node, Duration down) implements UserAction {}
 

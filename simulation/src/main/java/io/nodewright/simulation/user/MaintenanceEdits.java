@@ -36,7 +36,9 @@ final class MaintenanceEdits {
               spec.topology(),
               CLOSED,
               spec.soak(),
-              spec.healthChecks()));
+              spec.healthChecks(),
+              spec.healthTimeout(),
+              spec.uncordon()));
     }
   }
 

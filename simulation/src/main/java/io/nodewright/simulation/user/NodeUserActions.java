@@ -97,13 +97,17 @@ final class NodeUserActions {
   }
 
   void taint(String node, boolean on) {
+    taint(node, TAINT, on);
+  }
+
+  void taint(String node, String key, boolean on) {
     spec(
         node,
         spec -> {
           List<Taint> taints = new ArrayList<>(Absent.list(spec.getTaints()));
-          taints.removeIf(taint -> taint.getKey().equals(TAINT));
+          taints.removeIf(taint -> taint.getKey().equals(key));
           if (on) {
-            taints.add(new Taint("NoSchedule", TAINT, null, "yes"));
+            taints.add(new Taint("NoSchedule", key, null, "yes"));
           }
           spec.setTaints(taints);
         });
@@ -198,10 +202,10 @@ final class NodeUserActions {
       if (HealthLabel.fails(node)) {
         failHealthCheck(name, false);
       }
-      if (Absent.list(node.getSpec().getTaints()).stream()
-          .anyMatch(taint -> taint.getKey().equals(TAINT))) {
-        taint(name, false);
-      }
+      Absent.list(node.getSpec().getTaints()).stream()
+          .map(Taint::getKey)
+          .filter(List.of(TAINT, UserAction.TaintForRemoval.KEY)::contains)
+          .forEach(key -> taint(name, key, false));
     }
   }
 

@@ -136,6 +136,8 @@ public final class Users {
       case UserAction.Relabel(String node, String key, String value) ->
           nodes.relabel(node, key, value);
       case UserAction.Taint(String node, boolean on) -> nodes.taint(node, on);
+      case UserAction.TaintForRemoval(String node) ->
+          nodes.taint(node, UserAction.TaintForRemoval.KEY, true);
       case UserAction.Cordon(String node, boolean on) -> nodes.cordon(node, on);
       case UserAction.Ignore(String node, boolean on) -> nodes.ignore(node, on);
       case UserAction.FailHealthCheck(String node, boolean on) -> nodes.failHealthCheck(node, on);

@@ -68,6 +68,8 @@ class MutantsTest {
       OWED_ON_NODE,              V-running,    STATUS_LOST_WHILE_A_REBOOT_IS_OWED,
       EDITS_WITHDRAWN,           V-revert,     EDIT_REVERTED_BEFORE_IT_BEGAN,
       WINDOWS,                   V-window,     CLOCKS_GO_BACK,
+      HEALTH_CHECKS,             V-health,     LAST_NODE_FAILS_ITS_CHECK,
+      CORDON_UNTIL_HEALTHY,      V-health,     CORDONED_NODE_FAILS_ITS_CHECK,
       """;
 
   @ParameterizedTest(name = "{1} is violated without {0} in {2}", quoteTextArguments = false)

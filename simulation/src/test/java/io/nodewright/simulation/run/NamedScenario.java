@@ -182,7 +182,14 @@ enum NamedScenario {
   BARRIER_AND_SUCCESSOR_EDITED_TOGETHER(ChangeScenarios.barrierAndSuccessorEditedTogether()),
   NEW_NODE_FINISHES_DURING_A_HELD_EDIT(ChangeScenarios.newNodeFinishesDuringAHeldEdit()),
   POLICY_STATUS_LOST_DURING_A_SOAK(ChangeScenarios.policyStatusLostDuringASoak()),
-  POLICY_STATUS_LOST_WITH_AN_UNHEALTHY_NODE(ChangeScenarios.policyStatusLostWithAnUnhealthyNode());
+  POLICY_STATUS_LOST_WITH_AN_UNHEALTHY_NODE(ChangeScenarios.policyStatusLostWithAnUnhealthyNode()),
+  LAST_NODE_FAILS_ITS_CHECK(PolicyScenarios.lastNodeFailsItsCheck(false)),
+  CORDONED_NODE_FAILS_ITS_CHECK(PolicyScenarios.lastNodeFailsItsCheck(true)),
+  SERVING_NODES_ARE_AUTO_TAINTED(PolicyScenarios.servingNodesAreAutoTainted()),
+  AUTOSCALER_REMOVES_A_NODE(PolicyScenarios.autoscalerRemovesANode()),
+  NODE_DELETED_DURING_ITS_REBOOT(PolicyScenarios.nodeDeletedDuringItsReboot()),
+  CONTROL_PLANE_UNDER_A_LARGE_BUDGET(PolicyScenarios.controlPlaneUnderALargeBudget()),
+  BARRIER_APPEARS_DURING_A_DRAIN(PolicyScenarios.barrierAppearsDuringADrain());
 
   @SuppressWarnings("ImmutableEnumChecker") // only read after construction
   private final ScenarioBuilder builder;
