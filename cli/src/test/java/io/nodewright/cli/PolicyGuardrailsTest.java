@@ -42,13 +42,7 @@ class PolicyGuardrailsTest extends PolicySandbox {
 
   private void patchStatus(String node, String status) throws IOException {
     kubectl(
-        "patch",
-        "node",
-        node,
-        "--subresource=status",
-        "--type=merge",
-        "-p",
-        "status: " + status);
+        "patch", "node", node, "--subresource=status", "--type=merge", "-p", "status: " + status);
   }
 
   @Test
