@@ -7,14 +7,20 @@ import java.security.PublicKey;
 import java.security.Signature;
 
 /// Whether two keys are a pair.
-final class KeyPairs {
+public final class KeyPairs {
 
   private static final byte[] ANYTHING = "anything".getBytes(StandardCharsets.UTF_8);
 
   private KeyPairs() {}
 
-  static boolean belong(PublicKey open, PrivateKey secret) {
-    String algorithm = open.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA";
+  /// Whether the public key verifies what the private key signs.
+  public static boolean belong(PublicKey open, PrivateKey secret) {
+    String algorithm =
+        switch (open.getAlgorithm()) {
+          case "EC" -> "SHA256withECDSA";
+          case "EdDSA", "Ed25519", "Ed448" -> "EdDSA";
+          default -> "SHA256withRSA";
+        };
     try {
       Signature signing = Signature.getInstance(algorithm);
       signing.initSign(secret);

@@ -16,11 +16,12 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.bouncycastle.util.encoders.DecoderException;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
 /// Certificates and keys as text.
-final class Pem {
+public final class Pem {
 
   private Pem() {}
 
@@ -45,7 +46,7 @@ final class Pem {
   /// A private key, in PKCS#8 or in the older form of its algorithm.
   ///
   /// @throws UnusableCertificate when it is none
-  static PrivateKey key(byte[] text) throws UnusableCertificate {
+  public static PrivateKey key(byte[] text) throws UnusableCertificate {
     try (PEMParser parser =
         new PEMParser(new StringReader(new String(text, StandardCharsets.UTF_8)))) {
       JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
@@ -58,7 +59,7 @@ final class Pem {
         }
       }
       throw new UnusableCertificate("no private key");
-    } catch (IOException e) {
+    } catch (IOException | DecoderException | IllegalArgumentException e) {
       throw new UnusableCertificate("invalid private key: " + e.getMessage());
     }
   }

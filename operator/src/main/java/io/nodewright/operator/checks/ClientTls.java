@@ -1,16 +1,14 @@
 package io.nodewright.operator.checks;
 
+import io.nodewright.operator.certificates.KeyPairs;
+import io.nodewright.operator.certificates.Pem;
+import io.nodewright.operator.certificates.UnusableCertificate;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.InvalidKeyException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
-import java.security.SignatureException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -19,11 +17,6 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
-import org.bouncycastle.util.encoders.DecoderException;
 
 /// The CAs to trust and the client certificate to present, from PEM text.
 final class ClientTls {
@@ -70,7 +63,7 @@ final class ClientTls {
     Certificate[] certificates = certificates("tls.crt", chain);
     PrivateKey privateKey = privateKey();
     // The server would report a mismatch only as a failed handshake.
-    if (!isPair(certificates[0].getPublicKey(), privateKey)) {
+    if (!KeyPairs.belong(certificates[0].getPublicKey(), privateKey)) {
       throw new IOException("tls.key does not belong to the first certificate in tls.crt");
     }
     char[] noPassword = {};
@@ -82,40 +75,10 @@ final class ClientTls {
   }
 
   private PrivateKey privateKey() throws IOException {
-    try (PEMParser parser = new PEMParser(new StringReader(key))) {
-      // OpenSSL writes an EC key's parameters before the key.
-      for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
-        if (block instanceof PEMKeyPair pair) {
-          return new JcaPEMKeyConverter().getPrivateKey(pair.getPrivateKeyInfo());
-        }
-        if (block instanceof PrivateKeyInfo info) {
-          return new JcaPEMKeyConverter().getPrivateKey(info);
-        }
-      }
-    } catch (IOException | DecoderException | IllegalArgumentException e) {
-      throw new IOException(BAD_KEY, e);
-    }
-    throw new IOException(BAD_KEY);
-  }
-
-  private static boolean isPair(PublicKey publicKey, PrivateKey privateKey)
-      throws GeneralSecurityException {
-    Signature signature =
-        Signature.getInstance(
-            switch (publicKey.getAlgorithm()) {
-              case "EC" -> "SHA256withECDSA";
-              case "EdDSA", "Ed25519", "Ed448" -> "EdDSA";
-              default -> "SHA256withRSA";
-            });
     try {
-      signature.initSign(privateKey);
-      signature.update(publicKey.getEncoded());
-      byte[] signed = signature.sign();
-      signature.initVerify(publicKey);
-      signature.update(publicKey.getEncoded());
-      return signature.verify(signed);
-    } catch (InvalidKeyException | SignatureException _) {
-      return false;
+      return Pem.key(key.getBytes(StandardCharsets.UTF_8));
+    } catch (UnusableCertificate e) {
+      throw new IOException(BAD_KEY, e);
     }
   }
 

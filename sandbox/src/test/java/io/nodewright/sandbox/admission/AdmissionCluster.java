@@ -104,18 +104,23 @@ final class AdmissionCluster implements AutoCloseable {
   /// As a Service does: nobody is sent to a replica that is not ready.
   private void callWhenReady(Replica replica) {
     until("the replica is ready", () -> replica.webhooks().ready() || !replicas.contains(replica));
-    if (replicas.contains(replica)) {
-      balancer.add(replica.webhooks().port());
+    synchronized (replicas) {
+      if (replicas.contains(replica)) {
+        balancer.add(replica.webhooks().port());
+      }
     }
   }
 
   /// Ends a replica as a rolling update does.
   void stop(Replica replica) {
     replica.webhooks().drain();
-    balancer.remove(replica.webhooks().port());
+    // Otherwise a replica that has just become ready is added back, and its closed port stays.
+    synchronized (replicas) {
+      replicas.remove(replica);
+      balancer.remove(replica.webhooks().port());
+    }
     replica.webhooks().close();
     replica.client().close();
-    replicas.remove(replica);
   }
 
   /// Installs the webhook configurations that call `service`.

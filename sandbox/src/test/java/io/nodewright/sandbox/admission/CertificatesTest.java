@@ -39,6 +39,9 @@ class CertificatesTest {
       new CertificateTimes(
           Duration.ofDays(1), Duration.ofMinutes(5), Duration.ofSeconds(1), Duration.ofSeconds(1));
 
+  private static final String DAMAGED_PEM =
+      "-----BEGIN %1$s-----\n!!!\n-----END %1$s-----\n".formatted("PRIVATE KEY");
+
   private final AdmissionCluster cluster = new AdmissionCluster();
 
   CertificatesTest() throws IOException {}
@@ -137,7 +140,11 @@ class CertificatesTest {
           List.of(
               Map.of("annotation", "another-service"),
               Map.of("tls.crt", ""),
-              Map.of("tls.key", "bm8ga2V5"))) {
+              Map.of("tls.key", "bm8ga2V5"),
+              Map.of(
+                  "tls.key",
+                  Base64.getEncoder()
+                      .encodeToString(DAMAGED_PEM.getBytes(StandardCharsets.UTF_8))))) {
         String before = replica.webhooks().certificate();
         damage(change);
         until(
