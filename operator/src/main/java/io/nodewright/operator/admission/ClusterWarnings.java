@@ -9,6 +9,7 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
@@ -28,9 +29,17 @@ record ClusterWarnings(AdmissionContext context, LookUps lookUps, BestEffort bes
 
   List<String> ofPolicy(Guardrails spec) {
     Collection<NodeView> nodes = context.nodes().get();
-    NodeCheckWarnings checks = new NodeCheckWarnings(lookUps::node, context.probe(), bestEffort);
     return Stream.concat(
-            PolicyWarnings.ofNodes(spec, nodes).stream(), checks.of(spec, nodes).stream())
+            PolicyWarnings.ofNodes(spec, nodes).stream(), checks().of(spec, nodes).stream())
         .toList();
+  }
+
+  /// The names of the policy's `node` checks that pass on a node today.
+  Set<String> passingChecks(Guardrails spec) {
+    return checks().passing(spec, context.nodes().get());
+  }
+
+  private NodeCheckWarnings checks() {
+    return new NodeCheckWarnings(lookUps::node, context.probe(), bestEffort);
   }
 }

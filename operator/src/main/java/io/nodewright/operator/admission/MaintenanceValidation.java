@@ -12,25 +12,28 @@ import io.nodewright.operator.checks.NodeExpressions;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /// Validates MaintenancePolicies. Unchanged parts are not checked, so that an invalid stored policy
 /// can still be annotated or deleted.
-///
-/// @param clusterWarnings the warnings about a valid spec that depend on the nodes
-record MaintenanceValidation(Function<Guardrails, List<String>> clusterWarnings, Clock clock)
-    implements Answerer {
+record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements Answerer {
 
   @Override
   public AdmissionAnswer answer(AdmissionRequest request) {
     List<String> problems = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
     Guardrails changed = null;
     if (!request.object().path("spec").equals(request.oldObject().path("spec"))) {
       try {
         MaintenancePolicyView view =
             MaintenancePolicies.view(Decoding.read(request.object(), MaintenancePolicy.class));
-        problems.addAll(specProblems(view, request.oldObject()));
+        problems.addAll(view.problems());
+        ExpressionErrors errors = expressionErrors(view.spec(), request.oldObject());
+        problems.addAll(errors.rejected());
+        warnings.addAll(errors.tolerated());
         changed = view.spec();
       } catch (Decoding.Undecodable e) {
         problems.add(String.valueOf(e.getMessage()));
@@ -52,32 +55,48 @@ record MaintenanceValidation(Function<Guardrails, List<String>> clusterWarnings,
         ? accepted
         : accepted
             .warning(PolicyWarnings.ofSpec(changed, clock.instant()))
-            .warning(clusterWarnings.apply(changed));
+            .warning(warnings)
+            .warning(cluster.ofPolicy(changed));
   }
 
   private static String overrideUntil(JsonNode policy) {
     return policy.at("/metadata/annotations").path(Keys.OVERRIDE_UNTIL).stringValue("");
   }
 
-  private static List<String> specProblems(MaintenancePolicyView view, JsonNode old) {
-    // A stored expression may predate the type checks.
+  private record ExpressionErrors(List<String> rejected, List<String> tolerated) {}
+
+  /// An expression may predate the type checks. If it is stored or works today, it is accepted, so
+  /// that a restore from a backup does not leave the nodes without their policy.
+  private ExpressionErrors expressionErrors(Guardrails spec, JsonNode old) {
     List<String> stored =
         old.at("/spec/healthChecks")
             .valueStream()
             .map(each -> each.path("node").stringValue(""))
             .toList();
-    List<String> problems = new ArrayList<>(view.problems());
-    view.spec()
-        .nodeChecks()
-        .forEach(
-            (name, expression) ->
-                NodeExpressions.validate(expression)
-                    .filter(_ -> !stored.contains(expression))
-                    .ifPresent(
-                        problem ->
-                            problems.add(
-                                "spec.healthChecks[name=%s].node: %s; for example, \"node.status.allocatable['nvidia.com/gpu'] == '8'\""
-                                    .formatted(name, problem))));
-    return problems;
+    SortedMap<String, String> invalid = new TreeMap<>(spec.nodeChecks());
+    invalid
+        .values()
+        .removeIf(
+            expression ->
+                stored.contains(expression) || NodeExpressions.validate(expression).isEmpty());
+    Set<String> passing =
+        invalid.values().stream().anyMatch(NodeExpressions::mayWorkUntyped)
+            ? cluster.passingChecks(spec)
+            : Set.of();
+    ExpressionErrors errors = new ExpressionErrors(new ArrayList<>(), new ArrayList<>());
+    invalid.forEach(
+        (name, expression) -> {
+          String error =
+              "spec.healthChecks[name=%s].node: %s"
+                  .formatted(name, NodeExpressions.validate(expression).orElseThrow());
+          if (passing.contains(name) && NodeExpressions.mayWorkUntyped(expression)) {
+            errors.tolerated().add(error + "; it passes on a node today, so it runs without types");
+          } else {
+            errors
+                .rejected()
+                .add(error + "; for example, \"node.status.allocatable['nvidia.com/gpu'] == '8'\"");
+          }
+        });
+    return errors;
   }
 }

@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Tries a policy's `node` checks on a few of its nodes. A check that none of them passes is often
@@ -26,6 +28,29 @@ record NodeCheckWarnings(
 
   /// @param nodes every node
   List<String> of(Guardrails spec, Collection<NodeView> nodes) {
+    List<Result> results = results(spec, nodes);
+    if (results.isEmpty()) {
+      return List.of();
+    }
+    return spec.nodeChecks().keySet().stream()
+        .filter(check -> !passesOnAny(check, results))
+        .map(check -> message(check, results))
+        .toList();
+  }
+
+  /// The checks that pass on a sampled node.
+  Set<String> passing(Guardrails spec, Collection<NodeView> nodes) {
+    List<Result> results = results(spec, nodes);
+    return spec.nodeChecks().keySet().stream()
+        .filter(check -> passesOnAny(check, results))
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean passesOnAny(String check, List<Result> results) {
+    return results.stream().anyMatch(each -> !each.failures().containsKey(check));
+  }
+
+  private List<Result> results(Guardrails spec, Collection<NodeView> nodes) {
     if (spec.nodeChecks().isEmpty()) {
       return List.of();
     }
@@ -34,14 +59,7 @@ record NodeCheckWarnings(
             .<Callable<Optional<Result>>>map(
                 name -> () -> liveNode.apply(name).map(node -> evaluate(spec, node)))
             .toList();
-    List<Result> results = lookups.results(reads).stream().flatMap(Optional::stream).toList();
-    if (results.isEmpty()) {
-      return List.of();
-    }
-    return spec.nodeChecks().keySet().stream()
-        .filter(check -> results.stream().allMatch(each -> each.failures().containsKey(check)))
-        .map(check -> message(check, results))
-        .toList();
+    return lookups.results(reads).stream().flatMap(Optional::stream).toList();
   }
 
   /// Spreads the sample over the sorted names, because those of one pool share a prefix.

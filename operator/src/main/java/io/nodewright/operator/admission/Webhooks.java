@@ -52,7 +52,7 @@ public final class Webhooks implements AutoCloseable {
             PATH.formatted("validate", "deploymentpolicy"),
             new PolicyValidation(lookUps::usersOf),
             PATH.formatted("validate", "maintenancepolicy"),
-            new MaintenanceValidation(warnings::ofPolicy, Clock.systemUTC())));
+            new MaintenanceValidation(warnings, Clock.systemUTC())));
     server = new AdmissionServer(at, served.context(), routes);
     keeper = new CertificateKeeper(client, identity, times, source, served, Clock.systemUTC());
     keeper.start();

@@ -21,7 +21,8 @@ public final class NodeExpressions {
   private sealed interface Compilation {}
 
   /// @param typeError why the expression runs without types; otherwise empty
-  private record Valid(CelRuntime.Program program, Trace.Plan plan, String typeError)
+  private record Valid(
+      CelRuntime.Program program, Trace.Plan plan, String typeError, boolean misspelled)
       implements Compilation {}
 
   private record Invalid(String problem) implements Compilation {}
@@ -34,6 +35,12 @@ public final class NodeExpressions {
       case Valid valid -> Optional.of(valid.typeError()).filter(error -> !error.isEmpty());
       case Invalid(var problem) -> Optional.of(problem);
     };
+  }
+
+  /// Whether an expression that [#validate] rejects may still be right: it runs without types, and
+  /// misspells no field.
+  public static boolean mayWorkUntyped(String expression) {
+    return compilation(expression) instanceof Valid valid && !valid.misspelled();
   }
 
   /// Why a stored expression cannot run; empty if it can.
@@ -64,20 +71,22 @@ public final class NodeExpressions {
       try {
         // The checked tree is not run: it was rewritten for the checker, and a Node is a map at run
         // time.
-        return program(ListFunctions.bindSearches(parsed, TypeCheck.run(parsed)), "");
+        return program(ListFunctions.bindSearches(parsed, TypeCheck.run(parsed)), "", false);
       } catch (CelException e) {
         if (!TypeCheck.passesUntyped(parsed)) {
           throw e;
         }
-        return program(parsed, problem(e));
+        return program(parsed, problem(e), TypeCheck.isMisspelling(e));
       }
     } catch (CelException e) {
       return new Invalid(problem(e));
     }
   }
 
-  private static Valid program(CelAbstractSyntaxTree tree, String typeError) throws CelException {
-    return new Valid(NodeEnvironment.CEL.createProgram(tree), Trace.Plan.of(tree), typeError);
+  private static Valid program(CelAbstractSyntaxTree tree, String typeError, boolean misspelled)
+      throws CelException {
+    return new Valid(
+        NodeEnvironment.CEL.createProgram(tree), Trace.Plan.of(tree), typeError, misspelled);
   }
 
   private static String problem(CelException e) {

@@ -35,9 +35,15 @@ final class TypeCheck {
 
   private static final class Mistake extends CelException {
     private static final long serialVersionUID = 1;
+    private final boolean misspelling;
 
     Mistake(String message) {
+      this(message, false);
+    }
+
+    Mistake(String message, boolean misspelling) {
       super(message);
+      this.misspelling = misspelling;
     }
   }
 
@@ -51,7 +57,8 @@ final class TypeCheck {
     if (result.hasError()) {
       CelIssue issue = result.getErrors().getFirst();
       throw new Mistake(
-          position(parsed.getSource(), issue.getExprId()) + TypeHints.explain(issue.getMessage()));
+          position(parsed.getSource(), issue.getExprId()) + TypeHints.explain(issue.getMessage()),
+          TypeHints.isMisspelling(issue.getMessage()));
     }
     CelAbstractSyntaxTree checked = result.getAst();
     for (CelExpr expr :
@@ -65,10 +72,16 @@ final class TypeCheck {
           checkCall(expr.call(), checked);
         }
       } catch (CelException e) {
-        throw new Mistake(position(parsed.getSource(), expr.id()) + e.getMessage());
+        throw new Mistake(
+            position(parsed.getSource(), expr.id()) + e.getMessage(), isMisspelling(e));
       }
     }
     return checked;
+  }
+
+  /// Whether the error is about a near miss of a field's name.
+  static boolean isMisspelling(CelException error) {
+    return error instanceof Mistake mistake && mistake.misspelling;
   }
 
   /// Whether an operator that had no types for a Node accepted the expression. A policy may have
@@ -130,7 +143,7 @@ final class TypeCheck {
   private static void requireNoTypo(String name, StructType object) throws CelException {
     if (!object.fieldNames().contains(name)
         && object.fieldNames().stream().anyMatch(field -> TypeHints.isTypoOf(name, field))) {
-      throw new Mistake(TypeHints.undefinedField(name));
+      throw new Mistake(TypeHints.undefinedField(name), true);
     }
   }
 

@@ -56,6 +56,14 @@ final class TypeHints {
                 : "use " + String.join(" or ", similar));
   }
 
+  /// Whether a message of CEL's checker is about a near miss of a field's name.
+  static boolean isMisspelling(String message) {
+    Matcher field = UNDEFINED_FIELD.matcher(message);
+    return field.matches()
+        && NodeEnvironment.TYPES.fieldsByPath().values().stream()
+            .anyMatch(known -> isTypoOf(field.group(1), known));
+  }
+
   static boolean isTypoOf(String name, String field) {
     return distance(name, field) <= Math.min(2, field.length() / 3);
   }

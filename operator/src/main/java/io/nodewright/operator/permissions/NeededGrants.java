@@ -73,7 +73,7 @@ public final class NeededGrants {
     cluster(
         OURS,
         "maintenancepolicies",
-        "MaintenancePolicies are not enforced",
+        "MaintenancePolicies cannot be read; if any were seen before, disruptions are held",
         "get",
         "list",
         "watch");

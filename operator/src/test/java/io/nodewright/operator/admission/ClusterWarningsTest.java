@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
@@ -49,8 +50,7 @@ class ClusterWarningsTest {
               new HealthChecks(new PrometheusSettings("", Path.of(""), Duration.ZERO))),
           new LookUps(server.client()),
           new BestEffort(Duration.ofMinutes(1)));
-  private final Answerer policies =
-      new MaintenanceValidation(warnings::ofPolicy, Clock.systemUTC());
+  private final Answerer policies = new MaintenanceValidation(warnings, Clock.systemUTC());
   private final Answerer nodeWrights =
       new NodeWrightValidation(
           _ -> RecordedPackages.NONE, _ -> PolicyPresence.PRESENT, warnings::ofNodeWright);
@@ -79,6 +79,33 @@ class ClusterWarningsTest {
     node("gpu", "", 8);
     assertEquals(List.of(), accepted(policies, create(GPU_CHECK)));
     assertEquals(5, server.requests().size());
+  }
+
+  @Test
+  void anIllTypedCheckThatWorksTodayIsAcceptedWithAWarning() {
+    String gpus = "node.status.allocatable['gpu']";
+    AdmissionRequest restored = create(check(gpus + " == 8 || " + gpus + " == '8'"));
+    assertNotEquals("", policies.answer(restored).refusal());
+    node("a", "", 8);
+    assertLinesMatch(
+        List.of(".*cannot compare string with int.*runs without types"),
+        accepted(policies, restored));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "node.status.allocatable['gpu'] != 0",
+        "!has(node.status.allocatble)",
+        "!('allocatble' in node.status)"
+      })
+  void aCheckThatWouldPassByMistakeIsRejected(String expression) {
+    node("a", "", 8);
+    assertNotEquals("", policies.answer(create(check(expression))).refusal());
+  }
+
+  private static String check(String expression) {
+    return "healthChecks: [{name: gpus, node: \"%s\"}]".formatted(expression);
   }
 
   @Test
