@@ -235,6 +235,28 @@ class SecondChangeTest {
   }
 
   @Test
+  void theConfigOfAnEarlierVersionOutlivesAForegroundDeletion() {
+    installed(tuning("1.0.0", "1").uninstall(true, false));
+    fleet
+        .edit("nw", nw(tuning("2.0.0", "2").uninstall(true, false)).budget(new Budget.Count(0)))
+        .settle();
+    fleet.delete("nw").deletingDependents("nw", true).collectConfigMaps().settle();
+    fleet.edit("nw", nw(tuning("2.0.0", "2").uninstall(true, false)));
+    fleet.deletingDependents("nw", false).runToTheEnd();
+    assertEquals("1", fleet.configOfJob("n1", "p", Stage.UNINSTALL).get("kernel"));
+  }
+
+  @Test
+  void anOwnerlessConfigMapGoesWithItsNodeWright() {
+    installed(tuning("1.0.0", "1").uninstall(true, false));
+    fleet
+        .edit("nw", nw(tuning("2.0.0", "2").uninstall(true, false)).budget(new Budget.Count(0)))
+        .settle();
+    fleet.edit("nw", nw(tuning("2.0.0", "2")).budget(new Budget.Count(0))).delete("nw").settle();
+    assertEquals(List.of(), fleet.collectConfigMaps().configMaps());
+  }
+
+  @Test
   void anUninstallWarnsIfTheConfigOfItsVersionIsGone() {
     installed(tuning("1.0.0", "1").uninstall(true, false)).loseConfigMaps();
     fleet.edit("nw", nw(tuning("2.0.0", "2").uninstall(true, true))).pass("nw");

@@ -348,6 +348,12 @@ public final class TestFleet {
     return this;
   }
 
+  /// The garbage collector deletes the ConfigMaps that have an owner.
+  public TestFleet collectConfigMaps() {
+    configMaps.values().removeIf(map -> !map.ownerUid().isEmpty());
+    return this;
+  }
+
   /// A package's ConfigMap comes back from a backup, without its owner.
   public TestFleet restoreConfigMap(
       String nodeWright, PackageRef ref, SortedMap<String, String> data) {
@@ -916,6 +922,8 @@ public final class TestFleet {
           replace(seen, spec.configMap(), false);
       case Action.ClaimFirstNode(ConfigMapView seen, FirstNode claim) ->
           replace(seen, seen.data(), seen.gateOpen(), claim);
+      case Action.OrphanConfigMap(ConfigMapView seen) ->
+          restoreConfigMap(seen.nodeWright(), seen.ref(), seen.data());
       case Action.DeleteConfigMap(ConfigMapView seen) -> configMaps.remove(seen.name());
       case Action.AddFinalizer(NodeWrightView seen) ->
           change(seen, true, seen.operatorVersion(), seen.status());

@@ -58,6 +58,14 @@ public final class ConfigMapPatches {
         Map.of());
   }
 
+  /// A merge patch that removes the owners, of exactly the version that was seen.
+  public static String orphan(ConfigMapView seen) {
+    return Patches.merge(
+        seen.uid(),
+        Map.of("resourceVersion", seen.resourceVersion(), "ownerReferences", List.of()),
+        Map.of());
+  }
+
   /// A merge patch that turns the ConfigMap of that UID into `wanted`: whoever writes a node's
   /// metadata last has seen the node last.
   public static String rewrite(String uid, ConfigMap wanted) {

@@ -111,6 +111,7 @@ record ClusterModel(
             Action.DeleteNodeMetadata _,
             Action.NoteOnJob _,
             Action.PruneAttempt _,
+            Action.OrphanConfigMap _,
             Action.RecordEvent _ ->
             ignored++;
       }

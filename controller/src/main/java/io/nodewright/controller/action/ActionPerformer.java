@@ -72,6 +72,7 @@ public final class ActionPerformer implements Performer {
           case Action.OpenConfigGate open -> configMaps.openGate(open);
           case Action.ClaimFirstNode claim -> configMaps.claim(claim);
           case Action.ReplaceConfigMap replace -> configMaps.replace(replace);
+          case Action.OrphanConfigMap(var seen) -> configMaps.orphan(seen);
           case Action.DeleteConfigMap(var seen) -> configMaps.delete(seen);
           case Action.AddFinalizer(var seen) -> nodeWrights.addFinalizer(seen);
           case Action.RemoveFinalizer(var seen) -> nodeWrights.removeFinalizer(seen);
@@ -115,6 +116,7 @@ public final class ActionPerformer implements Performer {
       case Action.OpenConfigGate open -> configMaps.reread(open.seen());
       case Action.ClaimFirstNode claim -> configMaps.reread(claim.seen());
       case Action.ReplaceConfigMap replace -> configMaps.reread(replace.seen());
+      case Action.OrphanConfigMap(var seen) -> configMaps.reread(seen);
       case Action.DeleteConfigMap(var seen) -> configMaps.reread(seen);
       case Action.AddFinalizer(var seen) -> nodeWrights.reread(seen);
       case Action.RemoveFinalizer(var seen) -> nodeWrights.reread(seen);
@@ -154,6 +156,7 @@ public final class ActionPerformer implements Performer {
           Action.OpenConfigGate _,
           Action.ClaimFirstNode _,
           Action.ReplaceConfigMap _,
+          Action.OrphanConfigMap _,
           Action.DeleteConfigMap _,
           Action.AddFinalizer _,
           Action.RemoveFinalizer _,

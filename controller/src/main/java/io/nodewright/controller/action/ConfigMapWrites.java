@@ -76,6 +76,10 @@ final class ConfigMapWrites {
     return Outcome.DONE;
   }
 
+  Outcome orphan(ConfigMapView seen) {
+    return patch(seen, PatchType.JSON_MERGE, ConfigMapPatches.orphan(seen));
+  }
+
   Outcome replace(Action.ReplaceConfigMap action) {
     return patch(action.seen(), PatchType.JSON, ConfigMapPatches.replace(action));
   }

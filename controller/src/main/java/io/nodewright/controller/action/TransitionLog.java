@@ -60,6 +60,7 @@ final class TransitionLog {
           Action.OpenConfigGate _,
           Action.ClaimFirstNode _,
           Action.ReplaceConfigMap _,
+          Action.OrphanConfigMap _,
           Action.DeleteConfigMap _,
           Action.AddFinalizer _,
           Action.RemoveFinalizer _,

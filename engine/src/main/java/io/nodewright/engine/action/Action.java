@@ -237,6 +237,10 @@ public sealed interface Action {
   record ReplaceConfigMap(ConfigMapView seen, NodeWrightView owner, PackageSpec spec)
       implements Action {}
 
+  /// Removes the owner of a package's ConfigMap, so that the garbage collector leaves it alone.
+  /// Precondition: its resource version.
+  record OrphanConfigMap(ConfigMapView seen) implements Action {}
+
   /// Deletes a package's ConfigMap. Precondition: its UID.
   record DeleteConfigMap(ConfigMapView seen) implements Action {}
 

@@ -134,6 +134,7 @@ public final class Reconcile {
     nodeActions.addAll(departures.outOfScope(List.of()));
     if (released) {
 
+      own.addAll(new OwnedConfigMaps(context, scope).deleteOrphans());
       own.add(new Action.RemoveFinalizer(context.view()));
       return context.view().status();
     }

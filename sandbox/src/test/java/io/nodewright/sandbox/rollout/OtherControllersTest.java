@@ -2,12 +2,15 @@ package io.nodewright.sandbox.rollout;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.nodewright.api.Keys;
@@ -127,6 +130,40 @@ class OtherControllersTest {
           () -> !uninstalls.isEmpty() && !cluster.status("foreground").present());
     }
     assertEquals(1, uninstalls.size());
+  }
+
+  @Test
+  void theConfigOfAnInstalledVersionOutlivesAForegroundDeletion() {
+    create("upgrade", "hollow-1", "uninstall: {enabled: true}, configMap: {setting: old}");
+    cluster.await("upgrade", Status.COMPLETE);
+    var nodeWright = cluster.client().resources(NodeWright.class).withName("upgrade");
+    var configMaps = cluster.client().configMaps().inAnyNamespace().withLabel(Keys.NAME, "upgrade");
+    PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+    String pause = "\"metadata\": {\"annotations\": {\"" + Keys.PAUSE + "\": \"%s\"}}";
+    nodeWright.patch(
+        merge,
+        """
+      {%s, "spec": {"packages": {"tune": {"version": "2.0.0", "configMap": {"setting": "new"}}}}}
+      """
+            .formatted(pause.formatted(true)));
+    cluster.until(
+        "the old ConfigMap has no owner",
+        () ->
+            configMaps.list().getItems().stream()
+                .anyMatch(map -> map.getMetadata().getOwnerReferences().isEmpty()));
+
+    nodeWright.withPropagationPolicy(DeletionPropagation.FOREGROUND).delete();
+    cluster.until(
+        "the garbage collector has finished",
+        () -> !nodeWright.get().getFinalizers().contains("foregroundDeletion"));
+    assertTrue(
+        configMaps.list().getItems().stream()
+            .anyMatch(map -> map.getData().equals(Map.of("setting", "old"))));
+
+    nodeWright.patch(merge, "{%s}".formatted(pause.formatted(false)));
+    cluster.until(
+        "nothing is left",
+        () -> nodeWright.get() == null && configMaps.list().getItems().isEmpty());
   }
 
   private void create(String name, String node, String packageField) {

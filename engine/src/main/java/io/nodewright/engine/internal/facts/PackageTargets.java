@@ -28,9 +28,7 @@ public record PackageTargets(
   public static PackageTargets of(FleetSnapshot seen, NodeWrightView view) {
     SortedMap<PackageRef, SortedMap<String, String>> data = new TreeMap<>();
     for (ConfigMapView map : seen.configMaps().values()) {
-      if (map.nodeWright().equals(view.name())
-          && !map.deleting()
-          && map.ownerUid().equals(view.uid())) {
+      if (map.nodeWright().equals(view.name()) && usable(map, view)) {
         data.put(map.ref(), map.data());
       }
     }
@@ -43,6 +41,14 @@ public record PackageTargets(
       }
     }
     return new PackageTargets(wanted, delivered, data, inheritedKeys(view), view.deleting());
+  }
+
+  /// Whether Jobs may mount the ConfigMap. That of an earlier version may have no owner.
+  static boolean usable(ConfigMapView map, NodeWrightView view) {
+    PackageSpec spec = view.spec().packages().get(map.ref().name());
+    boolean earlier = spec == null || !spec.ref().equals(map.ref());
+    return !map.deleting()
+        && (map.ownerUid().equals(view.uid()) || (earlier && map.ownerUid().isEmpty()));
   }
 
   boolean uninstalls(PackageSpec spec) {

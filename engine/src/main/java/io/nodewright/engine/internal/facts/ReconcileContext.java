@@ -206,8 +206,7 @@ public final class ReconcileContext {
 
   /// The package's ConfigMap when it is there, ours and not on its way out.
   public Optional<ConfigMapView> configMap(PackageRef ref) {
-    return Optional.ofNullable(configMaps.get(ref))
-        .filter(map -> !map.deleting() && map.ownerUid().equals(view.uid()));
+    return Optional.ofNullable(configMaps.get(ref)).filter(map -> PackageTargets.usable(map, view));
   }
 
   /// Keys that the package's ConfigMap delivers now; those of the spec where there is none yet.

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Creates the ConfigMaps of the NodeWright and deletes unused ones.
 public final class OwnedConfigMaps {
@@ -35,30 +36,15 @@ public final class OwnedConfigMaps {
   public List<Action> actions() {
     List<Action> actions = new ArrayList<>();
     SortedMap<PackageRef, PackageSpec> earlier = earlierVersions();
-    List<PackageSpec> needed = new ArrayList<>(context.packages().values());
-    earlier.values().stream().filter(context::uninstalls).forEach(needed::add);
-    for (PackageSpec spec : needed) {
-      ConfigMapView there = context.configMaps().get(spec.ref());
-      if (refused(spec.ref())) {
-        continue;
-      }
-      if (there == null) {
-        (context.wants(spec.ref()) ? configNotKnown(spec) : configLost(spec))
-            .ifPresent(actions::add);
-        actions.add(new Action.CreateConfigMap(context.view(), spec));
-      } else if (there.ownerUid().isEmpty() && !there.deleting()) {
-        // The create meets it, and makes us its owner.
-        actions.add(new Action.CreateConfigMap(context.view(), spec));
-      }
+    for (PackageSpec spec : context.packages().values()) {
+      actions.addAll(ensure(spec));
     }
-    for (ConfigMapView map : context.configMaps().values()) {
-      boolean strangers = !map.ownerUid().equals(context.view().uid());
-      if (!map.deleting()
-          && !strangers
-          && !context.wants(map.ref())
-          && !earlier.containsKey(map.ref())
-          && !usedByUnfinishedJob(map.ref())) {
-        actions.add(new Action.DeleteConfigMap(map));
+    for (PackageSpec spec : earlier.values()) {
+      actions.addAll(keepForUninstall(spec));
+    }
+    for (PackageRef ref : context.configMaps().keySet()) {
+      if (!context.wants(ref) && !earlier.containsKey(ref) && !usedByUnfinishedJob(ref)) {
+        context.configMap(ref).map(Action.DeleteConfigMap::new).ifPresent(actions::add);
       }
     }
     for (MetadataView metadata : context.seen().metadata().values()) {
@@ -69,6 +55,42 @@ public final class OwnedConfigMaps {
       }
     }
     return actions;
+  }
+
+  /// Deletes the ConfigMaps that the garbage collector will not delete with the NodeWright.
+  public List<Action> deleteOrphans() {
+    return context.configMaps().keySet().stream()
+        .flatMap(ref -> context.configMap(ref).stream())
+        .filter(map -> map.ownerUid().isEmpty())
+        .<Action>map(Action.DeleteConfigMap::new)
+        .toList();
+  }
+
+  private List<Action> ensure(PackageSpec spec) {
+    ConfigMapView there = context.configMaps().get(spec.ref());
+    if (refused(spec.ref())) {
+      return List.of();
+    }
+    // A create that meets an ownerless ConfigMap adopts it.
+    Action create = new Action.CreateConfigMap(context.view(), spec);
+    if (there == null) {
+      Optional<Action> warning =
+          context.wants(spec.ref()) ? configNotKnown(spec) : configLost(spec);
+      return Stream.concat(warning.stream(), Stream.of(create)).toList();
+    }
+    return there.ownerUid().isEmpty() && !there.deleting() ? List.of(create) : List.of();
+  }
+
+  /// A foreground deletion removes what the NodeWright owns before any uninstall starts, and the
+  /// spec cannot restore an earlier version's config. So that ConfigMap gives up its owner.
+  private List<Action> keepForUninstall(PackageSpec earlier) {
+    ConfigMapView map = context.configMap(earlier.ref()).orElse(null);
+    if (map == null) {
+      return context.uninstalls(earlier) ? ensure(earlier) : List.of();
+    }
+    return earlier.uninstallEnabled() && !map.ownerUid().isEmpty() && !refused(earlier.ref())
+        ? List.of(new Action.OrphanConfigMap(map))
+        : List.of();
   }
 
   /// Other versions than the spec's that an uninstall would have to remove, with their own config.
