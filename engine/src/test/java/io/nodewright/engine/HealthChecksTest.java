@@ -1,5 +1,6 @@
 package io.nodewright.engine;
 
+import io.nodewright.engine.maintenance.PolicyOverride;
 import static io.nodewright.engine.Fixtures.START;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
@@ -233,8 +234,27 @@ class HealthChecksTest extends PolicyFleet {
     assertCordoned();
   }
 
-  @Test
-  void aDeletionWaitsForAFailingNodeOnlySoLong() {
+  @ParameterizedTest
+@ValueSource(booleans = {false, true})
+void anOverrideReleasesAFailingNodeOnlyWhileItLasts(boolean resumedInTime) {
+  sick("n1");
+  start(aPolicy("p").uncordonAfterHealthy(), oneByOne().selecting("zone", "a")).runToTheEnd().reboot("n1");
+  fleet.edit("nw", oneByOne().selecting("zone", "a").paused());
+  fleet.maintenance(aPolicy("p").uncordonAfterHealthy().overridden(new PolicyOverride(fleet.now().plus(HOUR), "", false)).build()).settle();
+
+  fleet.wait(resumedInTime ? MINUTE : HOUR).settle().edit("nw", oneByOne().selecting("zone", "a")).settle();
+
+  assertEquals(!resumedInTime, fleet.view("n1").unschedulable());
+}
+
+@Test
+void aStopIsReportedInsteadOfThePolicysBudget() {
+  sick("n1");
+  start(aPolicy("p").healthTimeout(MINUTE), stoppingAtTheFirstFailure()).runToTheEnd().wait(MINUTE).runToTheEnd();
+  assertEquals("ROLLOUT_STOPPED", fleet.verdict("n2", ""));
+}
+
+@Test void aDeletionWaitsForAFailingNodeOnlySoLong() {
     sick("n1");
     start(aPolicy("p").uncordonAfterHealthy(), oneByOne()).runToTheEnd().delete("nw");
     assertCordoned("n1");

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /// Tries each policy's node checks on nodes that are in service, so that a check that can never
 /// pass is reported before any node is disrupted. It holds nothing: a rollout may be what makes it
@@ -69,20 +68,9 @@ final class CheckTrials {
     return !passed && scheduler.nanoTime() - last.at() >= RETRY.toNanos();
   }
 
-  /// Spread over the names, which tend to group similar nodes.
-  private static List<String> sample(MaintenancePolicyView policy, FleetSnapshot seen) {
-    List<String> names =
-        seen.nodes().values().stream()
-            .filter(
-                node ->
-                    node.ready()
-                        && node.linux()
-                        && policy.spec().nodeSelector().matches(node.labels()))
-            .map(NodeView::name)
-            .toList();
-    int size = Math.min(SAMPLE, names.size());
-    return IntStream.range(0, size).mapToObj(i -> names.get(i * names.size() / size)).toList();
-  }
+private static List<String> sample(MaintenancePolicyView policy, FleetSnapshot seen) {
+  return TrialNodes.sample(policy.spec(), seen.nodes().values().stream().filter(NodeView::ready).toList(), SAMPLE);
+}
 
   private Trial trial(MaintenancePolicyView policy, List<String> sample) {
     SortedMap<String, String> unproven = new TreeMap<>(policy.spec().nodeChecks());
@@ -96,9 +84,9 @@ final class CheckTrials {
             .entrySet()
             .removeIf(
                 check -> {
-                  Optional<String> failure = probe.evaluate(check.getValue(), node);
+                  Optional<String> failure = probe.evaluate(check.getValue(), TrialNodes.asChecked(policy.spec(), node));
                   failure.ifPresent(
-                      text -> examples.putIfAbsent(check.getKey(), name + ": " + text));
+                      text -> examples.putIfAbsent(check.getKey(), TrialNodes.shown(policy.spec(), name) + ": " + text));
                   return failure.isEmpty();
                 });
       }

@@ -92,9 +92,7 @@ record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements An
           if (passing.contains(name) && NodeExpressions.mayWorkUntyped(expression)) {
             errors.tolerated().add(error + "; it passes on a node today, so it runs without types");
           } else {
-            errors
-                .rejected()
-                .add(error + "; for example, \"node.status.allocatable['nvidia.com/gpu'] == '8'\"");
+            errors.rejected().add(error);
           }
         });
     return errors;

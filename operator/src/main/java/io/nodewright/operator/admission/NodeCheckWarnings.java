@@ -1,5 +1,6 @@
 package io.nodewright.operator.admission;
 
+import io.nodewright.controller.maintenance.TrialNodes;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.engine.maintenance.Guardrails;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Tries a policy's `node` checks on a few of its nodes. A check that none of them passes is often
 /// a mistake, and would keep every slot.
@@ -55,35 +55,22 @@ record NodeCheckWarnings(
       return List.of();
     }
     List<Callable<Optional<Result>>> reads =
-        sample(spec, nodes).stream()
+        TrialNodes.sample(spec, nodes, SAMPLE_SIZE).stream()
             .<Callable<Optional<Result>>>map(
                 name -> () -> liveNode.apply(name).map(node -> evaluate(spec, node)))
             .toList();
     return lookups.results(reads).stream().flatMap(Optional::stream).toList();
   }
 
-  /// Spreads the sample over the sorted names, because those of one pool share a prefix.
-  private static List<String> sample(Guardrails spec, Collection<NodeView> nodes) {
-    List<String> names =
-        nodes.stream()
-            .filter(node -> node.linux() && spec.nodeSelector().matches(node.labels()))
-            .map(NodeView::name)
-            .sorted()
-            .toList();
-    return names.size() <= SAMPLE_SIZE
-        ? names
-        : IntStream.range(0, SAMPLE_SIZE)
-            .mapToObj(i -> names.get(i * (names.size() - 1) / (SAMPLE_SIZE - 1)))
-            .toList();
-  }
+
 
   private Result evaluate(Guardrails spec, Node node) {
     Map<String, String> failures = new HashMap<>();
     spec.nodeChecks()
         .forEach(
             (check, expression) ->
-                probe.evaluate(expression, node).ifPresent(why -> failures.put(check, why)));
-    return new Result(node.getMetadata().getName(), failures);
+                probe.evaluate(expression, TrialNodes.asChecked(spec, node)).ifPresent(why -> failures.put(check, why)));
+    return new Result(TrialNodes.shown(spec, node.getMetadata().getName()), failures);
   }
 
   private static String message(String check, List<Result> results) {

@@ -1,5 +1,6 @@
 package io.nodewright.simulation.invariant;
 
+import io.nodewright.api.node.NodeViews;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
@@ -129,12 +130,13 @@ final class Budget implements Invariant {
     return moment.mayBeUnknown(moment.state().lastTouched("Node"));
   }
 
-  /// With our cordon, an unfinished Job or an open entry: it gets its place back, and is no
+  /// With our cordon, an unfinished Job, an open entry or a check to pass: it gets its place back, and is no
   /// admission.
   private static boolean atWork(Moment moment, NodeWrightView view, Node node) {
     ClusterState state = moment.state();
     String name = node.getMetadata().getName();
     return moment.mayHaveWorked(view.name(), name)
+|| new NodeViews().of(node).verifications().values().stream().anyMatch(each -> each.awaitedBy(view.name()))
         || Absent.map(node.getMetadata().getAnnotations()).containsKey(Keys.cordon(view.name()))
         || state.jobs().stream()
             .anyMatch(

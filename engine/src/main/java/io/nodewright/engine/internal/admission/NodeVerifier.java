@@ -37,11 +37,8 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         policy.problems().isEmpty() ? Verification.Terms.of(policy.spec()) : stored.terms());
   }
 
-  /// Whether the node owes nothing more.
-  boolean finished(Verification verification) {
-    return policy.override().activeAt(now)
-        || (verification.state() == State.PASSED
-            && !now.isBefore(verification.since().plus(policy.spec().soak())));
+  /// Whether the node has passed its checks and its soak.
+  boolean finished(Verification verification) { return verification.state() == State.PASSED && !now.isBefore(verification.since().plus(policy.spec().soak()));
   }
 
   /// Earlier operators kept this only in the slot, and the annotation is removed before the slot.

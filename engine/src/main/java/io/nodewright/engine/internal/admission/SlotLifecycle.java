@@ -191,7 +191,7 @@ final class SlotLifecycle {
 
   private Optional<MaintenanceSlot> verify(NodeView node, MaintenanceSlot slot) {
     Verification next = verifier.advance(node, slot);
-    Optional<Verification> kept = Optional.of(next).filter(each -> !verifier.finished(each));
+    Optional<Verification> kept = Optional.of(next).filter(each -> !verifier.finished(each) && !waived(node));
     if (!kept.equals(Optional.ofNullable(node.verifications().get(policy.name())))) {
       changes.put(node.name(), kept);
     }
@@ -205,6 +205,20 @@ final class SlotLifecycle {
                 next.since(),
                 true,
                 next.failure()));
+  }
+
+  /// An override does not waive the checks under a cordon that cannot be lifted now. Otherwise the
+  /// node would return unchecked after the override has ended.
+  private boolean waived(NodeView node) {
+    return policy.override().activeAt(now)
+        && node.records().keySet().stream()
+            .flatMap(name -> on(node, name).stream())
+            .noneMatch(each -> each.record().cordons() && suspended(each));
+  }
+
+  private static boolean suspended(NodeContext node) {
+    ReconcileContext context = node.context();
+    return context.view().paused() || context.view().disabled() || context.specProblem().isPresent() || context.heldByPolicy() || node.unreadable().isPresent();
   }
 
   private MaintenanceSlot enter(MaintenanceSlot slot, Phase phase) {
