@@ -13,6 +13,10 @@ controllerManager:
     minAvailable: 1
   # PriorityClass of operator and hook pods.
   priorityClassName: ""
+  # Extra labels of operator pods.
+  podLabels: {}
+  # Extra annotations of operator pods.
+  podAnnotations: {}
   # Security context of operator and hook pods. Set runAsUser, runAsGroup and fsGroup to null if the platform assigns IDs.
   podSecurityContext:
     runAsNonRoot: true
@@ -56,6 +60,8 @@ controllerManager:
       digest: ""
     # Operator requests and limits. Replaces those computed from estimatedNodeCount and estimatedPackageCount.
     resources: {}
+    # Extra environment variables of the operator, such as JAVA_TOOL_OPTIONS, in the form of a container's env.
+    extraEnv: []
     env:
       # Host directory that packages are copied to and run from. Must not be mounted noexec.
       copyDirRoot: /var/lib/skyhook
@@ -103,11 +109,17 @@ controllerManager:
       runtimeRequiredTaint: nodewright.nvidia.com=runtime-required:NoSchedule
       # Ignored. Accepted for compatibility with older values files.
       pauseImage: registry.k8s.io/pause:3.10
+      # Ignored. Accepted for compatibility with NVIDIA's chart.
+      pprofPort: ""
+      # Ignored. Accepted for compatibility with NVIDIA's chart.
+      memoryLimitFraction: ""
 
 # DNS domain of the cluster, used in the webhook certificate.
 kubernetesClusterDomain: cluster.local
 # Pull Secret in the release namespace, used for operator, hook, agent and package images.
 imagePullSecret: ""
+# Further pull Secrets, as names or as objects with a name.
+imagePullSecrets: []
 # Run the operator on the host network.
 useHostNetwork: false
 # Expected number of nodes, used to size the operator.
@@ -218,3 +230,13 @@ legacy:
   enabled: true
   # Fail an upgrade with legacy.enabled=false while Skyhooks or their DeploymentPolicies exist.
   blockUpgradeIfPresent: true
+
+packagePolicy:
+  # Restrict package images, and who may change them, with a ValidatingAdmissionPolicy. See docs/operations/package-policy.md.
+  enabled: false
+  # What a violation causes: Deny, Warn or Audit.
+  mode: Deny
+  # Packages that nobody may add or update.
+  deny: []
+  # Named rules. With at least one, only the changes that a rule permits are accepted.
+  allow: {}

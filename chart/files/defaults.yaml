@@ -7,6 +7,8 @@ controllerManager:
   podDisruptionBudget:
     minAvailable: 1
   priorityClassName: ""
+  podLabels: {}
+  podAnnotations: {}
   podSecurityContext:
     runAsNonRoot: true
     runAsUser: 10001
@@ -36,6 +38,7 @@ controllerManager:
       tag: 0.21.0
       digest: ""
     resources: {}
+    extraEnv: []
     env:
       copyDirRoot: /var/lib/skyhook
       agentLogRoot: /var/log/skyhook
@@ -60,9 +63,12 @@ controllerManager:
       prometheusTimeout: 5s
       runtimeRequiredTaint: nodewright.nvidia.com=runtime-required:NoSchedule
       pauseImage: registry.k8s.io/pause:3.10
+      pprofPort: ""
+      memoryLimitFraction: ""
 
 kubernetesClusterDomain: cluster.local
 imagePullSecret: ""
+imagePullSecrets: []
 useHostNetwork: false
 estimatedNodeCount: 1
 estimatedPackageCount: 1
@@ -128,3 +134,9 @@ selectorMigration:
 legacy:
   enabled: true
   blockUpgradeIfPresent: true
+
+packagePolicy:
+  enabled: false
+  mode: Deny
+  deny: []
+  allow: {}

@@ -134,6 +134,29 @@ Without runAsNonRoot, the values come from --reuse-values of a release that had 
 {{- $port -}}
 {{- end -}}
 
+{{/* The names in imagePullSecret and imagePullSecrets, separated by commas. */}}
+{{- define "nodewright.pullSecretNames" -}}
+{{- $v := include "nodewright.values" . | fromYaml -}}
+{{- $names := list $v.imagePullSecret -}}
+{{- range $v.imagePullSecrets -}}
+{{- if kindIs "map" . -}}
+{{- $names = append $names .name -}}
+{{- else -}}
+{{- $names = append $names . -}}
+{{- end -}}
+{{- end -}}
+{{- $names | compact | uniq | join "," -}}
+{{- end -}}
+
+{{- define "nodewright.pullSecrets" -}}
+{{- with include "nodewright.pullSecretNames" . -}}
+imagePullSecrets:
+  {{- range splitList "," . }}
+  - name: {{ . | quote }}
+  {{- end }}
+{{- end -}}
+{{- end -}}
+
 {{/* Scheduling settings of operator and hook pods. */}}
 {{- define "nodewright.placement" -}}
 {{- $v := include "nodewright.values" . | fromYaml -}}
@@ -190,6 +213,11 @@ requests:
 {{- $c := $v.controllerManager -}}
 {{- if eq .Release.Namespace "default" -}}
 {{- fail "namespace: NodeWright cannot be installed in the default namespace; use --namespace nodewright --create-namespace" -}}
+{{- end -}}
+{{- range $key, $_ := $c.podLabels -}}
+{{- if has $key (list "app" "control-plane" "app.kubernetes.io/name" "app.kubernetes.io/instance") -}}
+{{- fail (printf "controllerManager.podLabels: the chart selects the operator's pods by %s; use another key" $key) -}}
+{{- end -}}
 {{- end -}}
 {{- if and $c.selectors $c.nodeAffinity.matchExpressions -}}
 {{- fail "controllerManager.selectors and controllerManager.nodeAffinity.matchExpressions are both set; use one of them" -}}

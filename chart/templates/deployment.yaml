@@ -26,10 +26,13 @@ spec:
   template:
     metadata:
       annotations:
-        kubectl.kubernetes.io/default-container: manager
+        {{- toYaml (merge (dict) $v.controllerManager.podAnnotations (dict "kubectl.kubernetes.io/default-container" "manager")) | nindent 8 }}
       labels:
         {{- include "nodewright.selectorLabels" . | nindent 8 }}
         app: {{ $fullname | quote }}
+        {{- with $v.controllerManager.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
     spec:
       serviceAccountName: {{ $fullname }}-controller-manager
       automountServiceAccountToken: false
@@ -38,10 +41,7 @@ spec:
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
       {{- end }}
-      {{- with $v.imagePullSecret }}
-      imagePullSecrets:
-        - name: {{ . | quote }}
-      {{- end }}
+      {{- include "nodewright.pullSecrets" . | nindent 6 }}
       securityContext:
         {{- include "nodewright.podSecurityContext" . | nindent 8 }}
       {{- include "nodewright.placement" . | nindent 6 }}
@@ -69,77 +69,7 @@ spec:
           image: {{ include "nodewright.image" (dict "image" $m.image "tag" .Chart.AppVersion "key" "controllerManager.manager.image") | quote }}
           imagePullPolicy: {{ $m.image.pullPolicy }}
           env:
-            - name: NAMESPACE
-              value: {{ .Release.Namespace | quote }}
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: AGENT_IMAGE
-              value: {{ include "nodewright.image" (dict "image" $m.agent "tag" "" "key" "controllerManager.manager.agent") | quote }}
-            - name: COPY_DIR_ROOT
-              value: {{ $m.env.copyDirRoot | quote }}
-            - name: AGENT_LOG_ROOT
-              value: {{ $m.env.agentLogRoot | quote }}
-            - name: LEADER_ELECTION
-              value: {{ $m.env.leaderElection | quote }}
-            - name: LOG_LEVEL
-              value: {{ $m.env.logLevel | quote }}
-            - name: METRICS_PORT
-              value: {{ $m.env.metricsPort | quote }}
-            - name: PROBE_PORT
-              value: {{ $m.env.probePort | quote }}
-            - name: REAPPLY_ON_REBOOT
-              value: {{ $m.env.reapplyOnReboot | quote }}
-            - name: LEGACY_ENABLED
-              value: {{ $v.legacy.enabled | quote }}
-            - name: LEGACY_CLEANUP_DELAY
-              value: {{ $m.env.legacyCleanupDelay | quote }}
-            - name: JOB_TTL_SUCCEEDED
-              value: {{ $m.env.jobTtlSucceeded | quote }}
-            - name: JOB_TTL_FAILED
-              value: {{ $m.env.jobTtlFailed | quote }}
-            - name: JOB_STAGE_TIMEOUT
-              value: {{ $m.env.jobStageTimeout | quote }}
-            - name: JOB_BACKOFF_LIMIT
-              value: {{ $m.env.jobBackoffLimit | quote }}
-            - name: PUBLISH_LEGACY_METRICS
-              value: {{ $m.env.publishLegacyMetrics | quote }}
-            - name: INTERRUPT_MEMORY
-              value: {{ $m.env.interruptMemory | quote }}
-            - name: PACKAGE_PRIORITY_CLASS_NAME
-              value: {{ $m.env.packagePriorityClassName | quote }}
-            - name: PACKAGE_PULL_POLICY
-              value: {{ $m.env.packagePullPolicy | quote }}
-            - name: RECONCILE_STALL_TIMEOUT
-              value: {{ $m.env.reconcileStallTimeout | quote }}
-            - name: PROMETHEUS_URL
-              value: {{ $m.env.prometheusUrl | quote }}
-            - name: PROMETHEUS_TIMEOUT
-              value: {{ $m.env.prometheusTimeout | quote }}
-            {{- with $m.env.prometheusHeaders }}
-            - name: PROMETHEUS_HEADERS
-              value: |-
-                {{- range $name, $value := . }}
-                {{ $name }}: {{ $value }}
-                {{- end }}
-            {{- end }}
-            - name: RUNTIME_REQUIRED_TAINT
-              value: {{ $m.env.runtimeRequiredTaint | quote }}
-            - name: PAUSE_IMAGE
-              value: {{ $m.env.pauseImage | quote }}
-            - name: KUBERNETES_CLUSTER_DOMAIN
-              value: {{ $v.kubernetesClusterDomain | quote }}
-            - name: IMAGE_PULL_SECRET
-              value: {{ $v.imagePullSecret | quote }}
-            - name: ENABLE_WEBHOOKS
-              value: {{ $v.webhook.enable | quote }}
-            - name: WEBHOOK_CERTIFICATES
-              value: {{ ternary "external" "operator" $v.webhook.certManager.enabled }}
-            - name: WEBHOOK_SECRET_NAME
-              value: {{ $v.webhook.secretName | quote }}
-            - name: WEBHOOK_SERVICE_NAME
-              value: {{ include "nodewright.webhookService" . | quote }}
+            {{- include "nodewright.env" . | nindent 12 }}
           ports:
             {{- if not $metricsOff }}
             - name: https

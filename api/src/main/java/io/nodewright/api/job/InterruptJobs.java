@@ -98,9 +98,7 @@ public final class InterruptJobs {
             .endVolume()
             .withInitContainers(agent(wanted))
             .withContainers(containers.main(wanted.host()));
-    if (!settings.imagePullSecret().isEmpty()) {
-      pod.addNewImagePullSecret(settings.imagePullSecret());
-    }
+    pod.addAllToImagePullSecrets(settings.pullSecrets());
     if (!settings.priorityClassName().isEmpty()) {
       pod.withPriorityClassName(settings.priorityClassName());
     }

@@ -1,6 +1,9 @@
 package io.nodewright.api.job;
 
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.nodewright.engine.rollout.Taint;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// What an operator's settings say about the Jobs and ConfigMaps that it writes.
 ///
@@ -8,7 +11,7 @@ import io.nodewright.engine.rollout.Taint;
 /// @param agentImage default agent
 /// @param copyDirRoot host directory that packages are copied to
 /// @param agentLogRoot host directory of the agent's logs
-/// @param imagePullSecret of package Pods; empty for none
+/// @param imagePullSecret the pull Secrets of package Pods, separated by commas; empty for none
 /// @param interruptMemory memory of an interrupt's container, a quantity as written
 /// @param runtimeRequiredTaint the configured taint
 /// @param legacyEnabled whether the older group's taint is tolerated too
@@ -47,5 +50,13 @@ public record JobSettings(
         legacyEnabled,
         "",
         "Always");
+  }
+
+  /// The pull Secrets, as a Pod refers to them.
+  List<LocalObjectReference> pullSecrets() {
+    return Stream.of(imagePullSecret.split(",", -1))
+        .filter(name -> !name.isEmpty())
+        .map(LocalObjectReference::new)
+        .toList();
   }
 }

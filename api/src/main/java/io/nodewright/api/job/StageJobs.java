@@ -103,9 +103,7 @@ public final class StageJobs {
           pod.withTerminationGracePeriodSeconds(Durations.wholeSeconds(grace));
       case Limit.Inherited _ -> {}
     }
-    if (!settings.imagePullSecret().isEmpty()) {
-      pod.addNewImagePullSecret(settings.imagePullSecret());
-    }
+    pod.addAllToImagePullSecrets(settings.pullSecrets());
     if (!settings.priorityClassName().isEmpty()) {
       pod.withPriorityClassName(settings.priorityClassName());
     }

@@ -1,7 +1,7 @@
 package io.nodewright.operator.admission;
 
-import io.nodewright.controller.maintenance.TrialNodes;
 import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.controller.maintenance.TrialNodes;
 import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.snapshot.NodeView;
@@ -62,14 +62,14 @@ record NodeCheckWarnings(
     return lookups.results(reads).stream().flatMap(Optional::stream).toList();
   }
 
-
-
   private Result evaluate(Guardrails spec, Node node) {
     Map<String, String> failures = new HashMap<>();
     spec.nodeChecks()
         .forEach(
             (check, expression) ->
-                probe.evaluate(expression, TrialNodes.asChecked(spec, node)).ifPresent(why -> failures.put(check, why)));
+                probe
+                    .evaluate(expression, TrialNodes.asChecked(spec, node))
+                    .ifPresent(why -> failures.put(check, why)));
     return new Result(TrialNodes.shown(spec, node.getMetadata().getName()), failures);
   }
 

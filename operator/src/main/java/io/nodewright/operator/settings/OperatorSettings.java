@@ -136,7 +136,7 @@ public record OperatorSettings(
         from.read("WEBHOOK_PORT", ":9443", Rules::listen),
         from.read("WEBHOOK_CERTIFICATES", "operator", Rules::certificateSource),
         from.read("KUBERNETES_CLUSTER_DOMAIN", "cluster.local", Rules::objectName),
-        from.read("IMAGE_PULL_SECRET", "", Rules::objectNameOrNone),
+        from.read("IMAGE_PULL_SECRET", "", Rules::objectNames),
         from.required("AGENT_IMAGE", Rules::image),
         from.read("COPY_DIR_ROOT", "/var/lib/skyhook", Rules::hostDirectory),
         from.read("AGENT_LOG_ROOT", "/var/log/skyhook", Rules::hostDirectory),

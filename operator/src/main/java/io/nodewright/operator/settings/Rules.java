@@ -7,6 +7,7 @@ import io.nodewright.operator.certificates.CertificateSource;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -103,6 +104,15 @@ final class Rules {
 
   static String objectNameOrNone(String text) throws BadValue {
     return text.isEmpty() ? text : objectName(text);
+  }
+
+  /// Any number of names, separated by commas. The result has no spaces.
+  static String objectNames(String text) throws BadValue {
+    List<String> names = new ArrayList<>();
+    for (String name : text.isEmpty() ? new String[0] : text.split(",", -1)) {
+      names.add(objectName(name.strip()));
+    }
+    return String.join(",", names);
   }
 
   static String image(String text) throws BadValue {

@@ -109,13 +109,16 @@ class ClusterWarningsTest {
   }
 
   @ParameterizedTest
-@ValueSource(strings = {"!has(node.spec.unschedulable)", "!has(node.spec.taints)"})
-void aCheckThatTheCordonFailsIsReportedWithAfterHealthy(String expression) {
-  node("a", "", 8);
-  assertLinesMatch(List.of(".*a, as if cordoned: .*"), accepted(policies, create("uncordon: AfterHealthy, " + check(expression))));
-}
+  @ValueSource(strings = {"!has(node.spec.unschedulable)", "!has(node.spec.taints)"})
+  void aCheckThatTheCordonFailsIsReportedWithAfterHealthy(String expression) {
+    node("a", "", 8);
+    assertLinesMatch(
+        List.of(".*a, as if cordoned: .*"),
+        accepted(policies, create("uncordon: AfterHealthy, " + check(expression))));
+  }
 
-@Test void onlySelectedLinuxNodesAreSampled() {
+  @Test
+  void onlySelectedLinuxNodesAreSampled() {
     node("a", "pool: gpu", 4);
     node("other", "", 8);
     node("windows", "pool: gpu, kubernetes.io/os: windows", 8);

@@ -149,6 +149,7 @@ class OperatorSettingsTest {
             OperatorSettings::probes,
             new Listen.At("127.0.0.1", 80)),
         good("unset", "PROBE_PORT", "", OperatorSettings::probes, new Listen.At("", 8081)),
+        good("two secrets", "IMAGE_PULL_SECRET", "a, b", OperatorSettings::imagePullSecret, "a,b"),
         good("no secret", "IMAGE_PULL_SECRET", "", OperatorSettings::imagePullSecret, ""),
         good(
             "a host with port and a digest",

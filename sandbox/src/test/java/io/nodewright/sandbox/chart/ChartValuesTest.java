@@ -74,6 +74,42 @@ class ChartValuesTest {
     assertEquals("example.com/gate", jobs.runtimeRequiredTaint().key());
   }
 
+  @ParameterizedTest
+  @MethodSource("versions")
+  void extrasReachThePods(KubeProgram version, @TempDir Path home) throws Exception {
+    List<JsonNode> objects =
+        render(
+            version,
+            home,
+            """
+      imagePullSecret: a
+      imagePullSecrets: [b, {name: c}, a]
+      controllerManager:
+        podLabels: {team: platform}
+        podAnnotations: {note: "1"}
+        manager: {extraEnv: [{name: JAVA_TOOL_OPTIONS, value: -Xss1m}]}
+      """);
+    List<JsonNode> pods =
+        objects.stream()
+            .map(object -> object.at("/spec/template"))
+            .filter(JsonNode::isObject)
+            .toList();
+
+    assertEquals(
+        List.of(Helm.tree("[{name: a}, {name: b}, {name: c}]")),
+        pods.stream().map(pod -> pod.at("/spec/imagePullSecrets")).distinct().toList());
+    assertEquals(
+        "a,b,c", OperatorSettings.from(Installation.environment(objects)).jobs().imagePullSecret());
+    assertEquals("-Xss1m", Installation.environment(objects).get("JAVA_TOOL_OPTIONS"));
+    JsonNode operator =
+        pods.stream()
+            .filter(pod -> pod.at("/metadata/labels").has("control-plane"))
+            .findFirst()
+            .orElseThrow();
+    assertEquals("platform", operator.at("/metadata/labels/team").stringValue());
+    assertEquals("1", operator.at("/metadata/annotations/note").stringValue());
+  }
+
   private static List<JsonNode> render(KubeProgram version, Path home, String values)
       throws IOException {
     Path file = Files.writeString(home.resolve("values.yaml"), values);
