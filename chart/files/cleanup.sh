@@ -28,7 +28,20 @@ all_gone() {
   fi
 }
 
+# A deletion cannot be withdrawn, and only a running operator can complete it.
+await_operator() {
+  until [ -n "$(kubectl get deployment @MANAGER@ --namespace @NAMESPACE@ -o 'jsonpath={.status.availableReplicas}')" ]; do
+    if [ "$(date +%s)" -ge "$end" ]; then
+      echo "Timed out waiting for the operator to become available, so $1 were not deleted."
+      echo "Repair the operator and uninstall again, or keep the resources with helm uninstall --no-hooks."
+      exit 1
+    fi
+    sleep 1
+  done
+}
+
 remove() {
+  all_gone "$1" || await_operator "$1"
   until all_gone "$1"; do
     [ "$(date +%s)" -lt "$end" ] || timed_out "$1"
     kubectl delete "$1" --all --ignore-not-found --wait=false > /dev/null

@@ -31,10 +31,7 @@ spec:
     spec:
       serviceAccountName: {{ .name }}
       restartPolicy: Never
-      {{- with $v.imagePullSecret }}
-      imagePullSecrets:
-        - name: {{ . | quote }}
-      {{- end }}
+      {{- include "nodewright.pullSecrets" $root | nindent 6 }}
       securityContext:
         {{- include "nodewright.podSecurityContext" $root | nindent 8 }}
       {{- include "nodewright.placement" $root | nindent 6 }}
@@ -121,4 +118,29 @@ subjects:
     namespace: {{ $root.Release.Namespace | quote }}
 {{- end }}
 {{- end }}
+{{- end -}}
+
+{{- define "nodewright.readyMarker" -}}
+{{ include "nodewright.fullname" . }}-release-ready
+{{- end -}}
+
+{{/* A pre-delete script that runs only if the release became ready. Takes a dict of context and script. */}}
+{{- define "nodewright.ifReleaseReady" -}}
+{{- $root := .context -}}
+{{- print ($root.Files.Get "files/release-ready.sh") .script
+  | replace "@NAMESPACE@" $root.Release.Namespace
+  | replace "@MARKER@" (include "nodewright.readyMarker" $root)
+  | replace "@MANAGER@" (printf "%s-controller-manager" (include "nodewright.fullname" $root)) -}}
+{{- end -}}
+
+{{/* The RBAC rules that nodewright.ifReleaseReady needs, and that let a hook delete the marker. */}}
+{{- define "nodewright.releaseReadyRules" -}}
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [{{ include "nodewright.readyMarker" . | quote }}]
+  verbs: [get, delete]
+- apiGroups: [""]
+  resources: [serviceaccounts]
+  resourceNames: [{{ printf "%s-controller-manager" (include "nodewright.fullname" .) | quote }}]
+  verbs: [get]
 {{- end -}}

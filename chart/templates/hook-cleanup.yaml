@@ -5,7 +5,11 @@
 {{- $rules := list
   (dict "apiGroups" (list "nodewright.nvidia.com") "resources" (list "nodewrights" "deploymentpolicies" "maintenancepolicies") "verbs" $verbs)
   (dict "apiGroups" (list "skyhook.nvidia.com") "resources" (list "skyhooks" "deploymentpolicies") "verbs" $verbs) -}}
-{{ include "nodewright.hookAccount" (dict "context" . "name" $name "hook" "pre-delete" "weight" -10 "clusterRules" $rules "rules" (list)) }}
+{{- $manager := printf "%s-controller-manager" (include "nodewright.fullname" .) -}}
+{{- $namespaced := append (include "nodewright.releaseReadyRules" . | fromYamlArray)
+  (dict "apiGroups" (list "apps") "resources" (list "deployments") "resourceNames" (list $manager) "verbs" (list "get")) -}}
+{{- $script := .Files.Get "files/cleanup.sh" | replace "@SECONDS@" (toString (int $v.cleanup.jobTimeoutSeconds)) -}}
+{{ include "nodewright.hookAccount" (dict "context" . "name" $name "hook" "pre-delete" "weight" -10 "clusterRules" $rules "rules" $namespaced) }}
 ---
-{{ include "nodewright.hookJob" (dict "context" . "name" $name "hook" "pre-delete" "weight" -5 "timeout" $v.cleanup.jobTimeoutSeconds "script" (.Files.Get "files/cleanup.sh" | replace "@SECONDS@" (toString (int $v.cleanup.jobTimeoutSeconds)))) }}
+{{ include "nodewright.hookJob" (dict "context" . "name" $name "hook" "pre-delete" "weight" -5 "timeout" $v.cleanup.jobTimeoutSeconds "script" (include "nodewright.ifReleaseReady" (dict "context" . "script" $script))) }}
 {{- end }}

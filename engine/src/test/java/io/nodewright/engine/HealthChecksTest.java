@@ -1,6 +1,5 @@
 package io.nodewright.engine;
 
-import io.nodewright.engine.maintenance.PolicyOverride;
 import static io.nodewright.engine.Fixtures.START;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
@@ -13,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.PolicyOverride;
 import io.nodewright.engine.ordering.Sequencing;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.CompartmentSpec;
@@ -235,26 +235,42 @@ class HealthChecksTest extends PolicyFleet {
   }
 
   @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void anOverrideReleasesAFailingNodeOnlyWhileItLasts(boolean resumedInTime) {
-  sick("n1");
-  start(aPolicy("p").uncordonAfterHealthy(), oneByOne().selecting("zone", "a")).runToTheEnd().reboot("n1");
-  fleet.edit("nw", oneByOne().selecting("zone", "a").paused());
-  fleet.maintenance(aPolicy("p").uncordonAfterHealthy().overridden(new PolicyOverride(fleet.now().plus(HOUR), "", false)).build()).settle();
+  @ValueSource(booleans = {false, true})
+  void anOverrideReleasesAFailingNodeOnlyWhileItLasts(boolean resumedInTime) {
+    sick("n1");
+    start(aPolicy("p").uncordonAfterHealthy(), oneByOne().selecting("zone", "a"))
+        .runToTheEnd()
+        .reboot("n1");
+    fleet.edit("nw", oneByOne().selecting("zone", "a").paused());
+    fleet
+        .maintenance(
+            aPolicy("p")
+                .uncordonAfterHealthy()
+                .overridden(new PolicyOverride(fleet.now().plus(HOUR), "", false))
+                .build())
+        .settle();
 
-  fleet.wait(resumedInTime ? MINUTE : HOUR).settle().edit("nw", oneByOne().selecting("zone", "a")).settle();
+    fleet
+        .wait(resumedInTime ? MINUTE : HOUR)
+        .settle()
+        .edit("nw", oneByOne().selecting("zone", "a"))
+        .settle();
 
-  assertEquals(!resumedInTime, fleet.view("n1").unschedulable());
-}
+    assertEquals(!resumedInTime, fleet.view("n1").unschedulable());
+  }
 
-@Test
-void aStopIsReportedInsteadOfThePolicysBudget() {
-  sick("n1");
-  start(aPolicy("p").healthTimeout(MINUTE), stoppingAtTheFirstFailure()).runToTheEnd().wait(MINUTE).runToTheEnd();
-  assertEquals("ROLLOUT_STOPPED", fleet.verdict("n2", ""));
-}
+  @Test
+  void aStopIsReportedInsteadOfThePolicysBudget() {
+    sick("n1");
+    start(aPolicy("p").healthTimeout(MINUTE), stoppingAtTheFirstFailure())
+        .runToTheEnd()
+        .wait(MINUTE)
+        .runToTheEnd();
+    assertEquals("ROLLOUT_STOPPED", fleet.verdict("n2", ""));
+  }
 
-@Test void aDeletionWaitsForAFailingNodeOnlySoLong() {
+  @Test
+  void aDeletionWaitsForAFailingNodeOnlySoLong() {
     sick("n1");
     start(aPolicy("p").uncordonAfterHealthy(), oneByOne()).runToTheEnd().delete("nw");
     assertCordoned("n1");

@@ -68,9 +68,10 @@ final class CheckTrials {
     return !passed && scheduler.nanoTime() - last.at() >= RETRY.toNanos();
   }
 
-private static List<String> sample(MaintenancePolicyView policy, FleetSnapshot seen) {
-  return TrialNodes.sample(policy.spec(), seen.nodes().values().stream().filter(NodeView::ready).toList(), SAMPLE);
-}
+  private static List<String> sample(MaintenancePolicyView policy, FleetSnapshot seen) {
+    return TrialNodes.sample(
+        policy.spec(), seen.nodes().values().stream().filter(NodeView::ready).toList(), SAMPLE);
+  }
 
   private Trial trial(MaintenancePolicyView policy, List<String> sample) {
     SortedMap<String, String> unproven = new TreeMap<>(policy.spec().nodeChecks());
@@ -84,9 +85,12 @@ private static List<String> sample(MaintenancePolicyView policy, FleetSnapshot s
             .entrySet()
             .removeIf(
                 check -> {
-                  Optional<String> failure = probe.evaluate(check.getValue(), TrialNodes.asChecked(policy.spec(), node));
+                  Optional<String> failure =
+                      probe.evaluate(check.getValue(), TrialNodes.asChecked(policy.spec(), node));
                   failure.ifPresent(
-                      text -> examples.putIfAbsent(check.getKey(), TrialNodes.shown(policy.spec(), name) + ": " + text));
+                      text ->
+                          examples.putIfAbsent(
+                              check.getKey(), TrialNodes.shown(policy.spec(), name) + ": " + text));
                   return failure.isEmpty();
                 });
       }

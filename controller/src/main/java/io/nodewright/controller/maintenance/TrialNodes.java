@@ -1,11 +1,11 @@
 package io.nodewright.controller.maintenance;
 
-import java.util.Collection;
-import io.nodewright.engine.maintenance.Guardrails;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.nodewright.engine.snapshot.NodeView;
 import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.engine.maintenance.Guardrails;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /// The nodes on which a policy's `node` checks are tried before any disruption.
 public final class TrialNodes {
@@ -16,18 +16,34 @@ public final class TrialNodes {
 
   /// At most `size` selected Linux nodes, spread over their names because a pool's share a prefix.
   public static List<String> sample(Guardrails policy, Collection<NodeView> nodes, int size) {
-    List<String> names = nodes.stream()
-        .filter(node -> node.linux() && policy.nodeSelector().matches(node.labels()))
-        .map(NodeView::name).sorted().toList();
-    return names.size() <= size ? names : IntStream.range(0, size).mapToObj(i -> names.get(i * (names.size() - 1) / (size - 1))).toList();
+    List<String> names =
+        nodes.stream()
+            .filter(node -> node.linux() && policy.nodeSelector().matches(node.labels()))
+            .map(NodeView::name)
+            .sorted()
+            .toList();
+    return names.size() <= size
+        ? names
+        : IntStream.range(0, size)
+            .mapToObj(i -> names.get(i * (names.size() - 1) / (size - 1)))
+            .toList();
   }
 
   /// The node as the policy will check it: with `uncordon: AfterHealthy`, still cordoned.
   public static Node asChecked(Guardrails policy, Node node) {
-    if (!policy.uncordonAfterHealthy() || (node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable()))) {
+    if (!policy.uncordonAfterHealthy()
+        || (node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable()))) {
       return node;
     }
-    return node.edit().editOrNewSpec().withUnschedulable(true).addNewTaint().withKey(CORDON_TAINT).withEffect("NoSchedule").endTaint().endSpec().build();
+    return node.edit()
+        .editOrNewSpec()
+        .withUnschedulable(true)
+        .addNewTaint()
+        .withKey(CORDON_TAINT)
+        .withEffect("NoSchedule")
+        .endTaint()
+        .endSpec()
+        .build();
   }
 
   /// A node's name in a message about its trial.

@@ -85,6 +85,7 @@ class ChartTest {
             "ClusterRoleBinding %s-manager-rolebinding",
             "ClusterRoleBinding %s-skyhook-cleanup",
             "ClusterRoleBinding %s-webhook-cleanup",
+            "ConfigMap %s-release-ready",
             "CustomResourceDefinition deploymentpolicies.nodewright.nvidia.com",
             "CustomResourceDefinition maintenancepolicies.nodewright.nvidia.com",
             "CustomResourceDefinition nodewrights.nodewright.nvidia.com",
@@ -101,10 +102,12 @@ class ChartTest {
             "Role %s-leader-election-role",
             "Role %s-manager-role",
             "Role %s-selector-migration",
+            "Role %s-skyhook-cleanup",
             "Role %s-webhook-cleanup",
             "RoleBinding %s-leader-election-rolebinding",
             "RoleBinding %s-manager-namespaced-rolebinding",
             "RoleBinding %s-selector-migration",
+            "RoleBinding %s-skyhook-cleanup",
             "RoleBinding %s-webhook-cleanup",
             "Service %s-controller-manager-metrics-service",
             "Service %s-webhook-service",
@@ -309,6 +312,24 @@ class ChartTest {
         Arguments.of("ns", "controllerManager.manager.env.probePort=:65536", "probePort"),
         Arguments.of("ns", "controllerManager.manager.env.metricsPort=8443", "metricsPort"),
         Arguments.of("ns", "controlerManager.replicas=1", "controlerManager"),
+        Arguments.of("ns", "controllerManager.podLabels.app=x", "podLabels"),
+        Arguments.of(
+            "ns",
+            "controllerManager.manager.extraEnv[0].name=LOG_LEVEL",
+            "LOG_LEVEL is already set"),
+        Arguments.of(
+            "ns",
+            "packagePolicy.enabled=true,packagePolicy.allow.a.anyone=true",
+            "allow.a: set registries or images"),
+        Arguments.of(
+            "ns",
+            "packagePolicy.enabled=true,packagePolicy.allow.a.images[0]=x",
+            "allow.a: set either anyone"),
+        Arguments.of(
+            "ns",
+            "packagePolicy.enabled=true,packagePolicy.deny[0].images[0]=a)|(b",
+            "error parsing regexp"),
+        Arguments.of("ns", "packagePolicy.deny[0].imgaes[0]=x", "imgaes"),
         Arguments.of(
             "ns", "controllerManager.manager.agent.tag=", "controllerManager.manager.agent"),
         Arguments.of("ns", "webhook.removalImage=alpine/kubectl", "webhook.removalImage"));

@@ -2,16 +2,20 @@ package io.nodewright.sandbox.chart;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.engine.action.Action;
 import io.nodewright.sandbox.Sandbox;
+import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +52,28 @@ final class HookRunner implements Watcher<Pod>, AutoCloseable {
   String said(String job) throws IOException {
     Path output = outputs.get(job);
     return output == null ? "" : Files.readString(output);
+  }
+
+  /// Reports a Deployment's pods as ready, as a kubelet would, and waits until that shows.
+  void makeAvailable(String namespace, String deployment) {
+    var resource =
+        sandbox.client().apps().deployments().inNamespace(namespace).withName(deployment);
+    var pods = sandbox.client().pods().inNamespace(namespace);
+    Await.until(
+        deployment + " is available",
+        Duration.ofMinutes(1),
+        () -> {
+          Deployment seen = resource.get();
+          for (Pod pod : pods.withLabelSelector(seen.getSpec().getSelector()).list().getItems()) {
+            pods.resource(pod)
+                .subresource("status")
+                .patch(
+                    PatchContext.of(PatchType.JSON_MERGE),
+                    """
+          {"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}""");
+          }
+          return seen.getStatus().getAvailableReplicas() != null;
+        });
   }
 
   @Override

@@ -191,6 +191,7 @@ class HooksTest {
       "O38 at its deadline the clean-up fails the uninstall, and says what is held and by whom")
   void deadline() throws IOException {
     helm("upgrade", Helm.CHART.toString(), "--set=cleanup.jobTimeoutSeconds=20");
+    hooks.makeAvailable(NAMESPACE, NAME);
     sandbox
         .client()
         .resources(NodeWright.class)

@@ -1,10 +1,10 @@
 package io.nodewright.simulation.invariant;
 
-import io.nodewright.api.node.NodeViews;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
 import io.nodewright.api.maintenance.MaintenancePolicies;
+import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.api.value.Absent;
@@ -130,13 +130,15 @@ final class Budget implements Invariant {
     return moment.mayBeUnknown(moment.state().lastTouched("Node"));
   }
 
-  /// With our cordon, an unfinished Job, an open entry or a check to pass: it gets its place back, and is no
-  /// admission.
+  /// With our cordon, an unfinished Job, an open entry or a check to pass: it gets its place back,
+  /// and is no admission.
   private static boolean atWork(Moment moment, NodeWrightView view, Node node) {
     ClusterState state = moment.state();
     String name = node.getMetadata().getName();
     return moment.mayHaveWorked(view.name(), name)
-|| new NodeViews().of(node).verifications().values().stream().anyMatch(each -> each.awaitedBy(view.name()))
+        || new NodeViews()
+            .of(node).verifications().values().stream()
+                .anyMatch(each -> each.awaitedBy(view.name()))
         || Absent.map(node.getMetadata().getAnnotations()).containsKey(Keys.cordon(view.name()))
         || state.jobs().stream()
             .anyMatch(

@@ -68,7 +68,13 @@ public record Holds(List<Held> all, Instant until) {
       return Optional.empty();
     }
     // A stop outlasts any wait for a MaintenancePolicy, so that wait's remedy would not help.
-    Held held = MaintenanceCheck.fromPolicy(all.getFirst()) ? all.stream().filter(each -> each.reason() == Reason.ROLLOUT_STOPPED).findFirst().orElse(all.getFirst()) : all.getFirst();
+    Held held =
+        MaintenanceCheck.fromPolicy(all.getFirst())
+            ? all.stream()
+                .filter(each -> each.reason() == Reason.ROLLOUT_STOPPED)
+                .findFirst()
+                .orElse(all.getFirst())
+            : all.getFirst();
     String cause = held.cause() + (node.record().cordons() ? "; the node stays cordoned" : "");
     return Optional.of(
         new Verdict(node.name(), "", held.reason(), cause, held.since(), held.remedy()));

@@ -38,7 +38,9 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
   }
 
   /// Whether the node has passed its checks and its soak.
-  boolean finished(Verification verification) { return verification.state() == State.PASSED && !now.isBefore(verification.since().plus(policy.spec().soak()));
+  boolean finished(Verification verification) {
+    return verification.state() == State.PASSED
+        && !now.isBefore(verification.since().plus(policy.spec().soak()));
   }
 
   /// Earlier operators kept this only in the slot, and the annotation is removed before the slot.

@@ -191,7 +191,8 @@ final class SlotLifecycle {
 
   private Optional<MaintenanceSlot> verify(NodeView node, MaintenanceSlot slot) {
     Verification next = verifier.advance(node, slot);
-    Optional<Verification> kept = Optional.of(next).filter(each -> !verifier.finished(each) && !waived(node));
+    Optional<Verification> kept =
+        Optional.of(next).filter(each -> !verifier.finished(each) && !waived(node));
     if (!kept.equals(Optional.ofNullable(node.verifications().get(policy.name())))) {
       changes.put(node.name(), kept);
     }
@@ -218,7 +219,11 @@ final class SlotLifecycle {
 
   private static boolean suspended(NodeContext node) {
     ReconcileContext context = node.context();
-    return context.view().paused() || context.view().disabled() || context.specProblem().isPresent() || context.heldByPolicy() || node.unreadable().isPresent();
+    return context.view().paused()
+        || context.view().disabled()
+        || context.specProblem().isPresent()
+        || context.heldByPolicy()
+        || node.unreadable().isPresent();
   }
 
   private MaintenanceSlot enter(MaintenanceSlot slot, Phase phase) {
