@@ -3,6 +3,8 @@ package io.nodewright.sandbox.chart;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
@@ -13,6 +15,7 @@ import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 
 /// Does for the chart's hooks what a kubelet would: runs their scripts, as their accounts, on this
 /// computer, and reports how they ended. The Job controller does the rest.
@@ -65,14 +69,24 @@ final class HookRunner implements Watcher<Pod>, AutoCloseable {
         () -> {
           Deployment seen = resource.get();
           for (Pod pod : pods.withLabelSelector(seen.getSpec().getSelector()).list().getItems()) {
-            pods.resource(pod)
-                .subresource("status")
-                .patch(
-                    PatchContext.of(PatchType.JSON_MERGE),
-                    """
-          {"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}""");
+            try {
+              pods.resource(pod)
+                  .subresource("status")
+                  .patch(
+                      PatchContext.of(PatchType.JSON_MERGE),
+                      """
+      {"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}""");
+            } catch (KubernetesClientException e) {
+              // A rolling update deletes old pods as new ones become ready.
+              if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+              }
+            }
           }
-          return seen.getStatus().getAvailableReplicas() != null;
+          DeploymentStatus status = seen.getStatus();
+          return Stream.of(
+                  status.getReplicas(), status.getUpdatedReplicas(), status.getAvailableReplicas())
+              .allMatch(seen.getSpec().getReplicas()::equals);
         });
   }
 

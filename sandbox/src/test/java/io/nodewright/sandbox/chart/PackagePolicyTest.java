@@ -176,7 +176,8 @@ class PackagePolicyTest {
 
   @Test
   void aNewSkyhookIsChecked() {
-assertRefusal("tag", create("dev", "Skyhook", "pkg: {version: 1.0.0, image: 'r.test/tuning:2'}"));
+    assertRefusal(
+        "tag", create("dev", "Skyhook", "pkg: {version: 1.0.0, image: 'r.test/tuning:2'}"));
     assertRefusal("deny entry", create("dev", "Skyhook", "pkg: {version: 1.0.0, image: busybox}"));
   }
 
