@@ -16,19 +16,21 @@
   </licenses>
 
   <modules>
-    <module>engine</module>
-    <module>api</module>
-    <module>controller</module>
-    <module>simulation</module>
-    <module>operator</module>
-    <module>agent</module>
-    <module>oci</module>
-    <module>packages</module>
-    <module>cli</module>
-    <module>sandbox</module>
-    <module>images</module>
-    <module>e2e</module>
-    <module>bench</module>
+    <module>core/engine</module>
+    <module>core/api</module>
+    <module>core/controller</module>
+    <module>apps/operator</module>
+    <module>apps/agent</module>
+    <module>apps/cli</module>
+    <module>packaging/oci</module>
+    <module>packaging/packages</module>
+    <module>packaging/images</module>
+    <module>testing/simulation</module>
+    <module>testing/sandbox</module>
+    <module>testing/system-tests</module>
+    <module>testing/e2e</module>
+    <module>testing/bench</module>
+    <module>testing/architecture</module>
   </modules>
 
   <properties>
@@ -58,6 +60,7 @@
     <cel.version>0.15.0</cel.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
+    <record-builder.version>52</record-builder.version>
     <re2j.version>1.8</re2j.version>
     <jmustache.version>1.16</jmustache.version>
     <selenium.version>4.53.0</selenium.version>
@@ -69,7 +72,7 @@
     <test.jit.level>1</test.jit.level>
     <!-- Test classes that run at once, each in its own JVM. -->
     <test.forks>1</test.forks>
-    <!-- What tests log where Logback is on their class path. Without a word it would print each class that ArchUnit reads. -->
+    <!-- Logback's configuration in tests. Its default logs everything. -->
     <test.logging>io/nodewright/sandbox/sandbox-logback.xml</test.logging>
     <!-- "apply" formats while building; CI fails if that changed a file. -->
     <spotless.goal>apply</spotless.goal>
@@ -103,12 +106,6 @@
         <groupId>io.nodewright</groupId>
         <artifactId>nodewright-engine</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.nodewright</groupId>
-        <artifactId>nodewright-engine</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.nodewright</groupId>
@@ -154,6 +151,17 @@
       <dependency>
         <groupId>io.nodewright</groupId>
         <artifactId>nodewright-sandbox</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nodewright</groupId>
+        <artifactId>nodewright-sandbox</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.nodewright</groupId>
+        <artifactId>nodewright-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -261,13 +269,15 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
+      <!-- Generates a builder for each record that has @RecordBuilder. Needed only to compile. -->
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+      <version>${record-builder.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit6</artifactId>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -311,6 +321,19 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+          <executions>
+            <execution>
+              <!-- The run-time class path, for each module that declares this plugin. -->
+              <phase>package</phase>
+              <goals>
+                <goal>copy-dependencies</goal>
+              </goals>
+              <configuration>
+                <includeScope>runtime</includeScope>
+                <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -325,7 +348,7 @@
             <argLine>${test.jvm.arguments} -XX:TieredStopAtLevel=${test.jit.level}</argLine>
             <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Reports carry display names: `./nodewright rules` reads the rule ids there. -->
+            <!-- Reports show the tests' display names. -->
             <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
               <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
             </statelessTestsetReporter>
@@ -342,6 +365,15 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
+          <configuration>
+            <annotationProcessorPaths>
+              <path>
+                <groupId>io.soabase.record-builder</groupId>
+                <artifactId>record-builder-processor</artifactId>
+                <version>${record-builder.version}</version>
+              </path>
+            </annotationProcessorPaths>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -452,7 +484,7 @@
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand -Xep:UnusedVariable:OFF -Xep:JdkObsolete:OFF</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
+              <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>

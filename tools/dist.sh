@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Makes the archives of kubectl-nodewright for this platform; ./nodewright dist calls it.
+# Builds the archives of kubectl-nodewright for this platform; ./nodewright dist calls it.
 #
-#   dist/kubectl-nodewright-<platform>/          bin, lib and a Java runtime, with a start cache
+#   dist/kubectl-nodewright-<platform>/          bin, lib and a Java runtime, with an AOT cache
 #   dist/kubectl-nodewright-<platform>.tar.gz    the same; nothing else has to be installed
 #   dist/kubectl-nodewright-any.tar.gz           without the runtime, for any JDK 25
 #   dist/nodewright.yaml                         the Krew manifest, for Linux and macOS
@@ -10,9 +10,9 @@
 set -euo pipefail
 
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-CLI=$ROOT/cli
+CLI=$ROOT/apps/cli
 DIST=$ROOT/dist
-# What the class path needs; jlink is told, since jars without a module descriptor do not say.
+# Listed for jlink, because the jars have no module descriptors.
 MODULES=java.base,java.logging,java.naming,java.net.http,java.xml,jdk.crypto.ec,jdk.httpserver,jdk.unsupported
 
 case $(uname -s) in Linux) os=linux ;; Darwin) os=darwin ;; *) echo "dist: no archive for $(uname -s)" >&2; exit 1 ;; esac
@@ -28,7 +28,7 @@ one_jar() {
     case $jar in *-tests.jar | *-sources.jar) continue ;; esac
     (cd "$work" && "$JAVA_HOME/bin/jar" xf "$jar")
   done
-  # Java looks through all providers of algorithms for one that the runtime left out; none of these is used.
+  # Java would search these unused security providers for each algorithm that the runtime omits.
   rm -rf "$work"/META-INF/services/java.security.Provider "$work"/META-INF/*.SF "$work"/META-INF/*.RSA "$work"/META-INF/*.DSA "$work"/META-INF/maven \
     "$work"/module-info.class "$work"/META-INF/versions/*/module-info.class
   find "$work" -exec touch -h -d 2026-01-01T00:00:00Z {} + 2>/dev/null || true
@@ -46,35 +46,20 @@ scripts() {
   cp "$ROOT/LICENSE" "$1/"
 }
 
-# Makes a start cache by a run that loads what the usual commands load, against a server that knows its
-# answers by heart.
+# Creates the AOT cache by running the usual commands against a fake API server.
 train() {
-  local jar=$home/lib/kubectl-nodewright.jar folder server tries=0
+  local jar=$home/lib/kubectl-nodewright.jar images=$ROOT/packaging/images/target folder
   folder=$(mktemp -d)
-  mkfifo "$folder/until"
-  "$JAVA_HOME/bin/java" -cp "$jar" "$ROOT/tools/TrainingServer.java" "$folder" <"$folder/until" &
-  server=$!
-  exec 9>"$folder/until"
-  until [ -f "$folder/kubeconfig" ]; do
-    tries=$((tries + 1))
-    if [ "$tries" -gt 300 ] || ! kill -0 "$server" 2>/dev/null; then
-      echo 'dist: the server for the training does not start' >&2
-      exit 1
-    fi
-    sleep 0.2
-  done
   echo '{apiVersion: nodewright.nvidia.com/v1alpha1, kind: NodeWright, metadata: {name: tune}}' >"$folder/tune.yaml"
-  KUBECONFIG=$folder/kubeconfig "$home/runtime/bin/java" -Xlog:disable -Xlog:all=off \
+  "$JAVA_HOME/bin/java" -cp "$images/*:$images/lib/*" io.nodewright.images.program.PluginTraining \
+    "$home/runtime/bin/java" -Xlog:disable -Xlog:all=off \
     -XX:AOTCacheOutput="$home/lib/kubectl-nodewright.aot" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms96m -Xmn64m -Xmx192m \
     -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
     -XX:-UsePerfData --enable-native-access=ALL-UNNAMED -cp "$jar" io.nodewright.cli.StartTraining \
     version --client-only ';' --help ';' node status ';' node list --nodewright tune -o json ';' \
     package status grub --nodewright tune -o yaml ';' version -n nodewright ';' explain tune ';' __complete node st ';' \
     __complete explain t ';' reset tune --dry-run ';' pause tune --dry-run ';' plan -f "$folder/tune.yaml" ||
-    echo 'dist: no start cache; starts take longer' >&2
-  exec 9>&-
-  kill "$server" 2>/dev/null || true
-  wait "$server" 2>/dev/null || true
+    echo 'dist: could not create the AOT cache, so the plugin will start more slowly' >&2
   rm -rf "$folder"
 }
 

@@ -9,6 +9,13 @@ commit() { git -C "$ROOT" log -1 --format="$1" 2>/dev/null || echo unknown; }
 
 product_version() { sed -n 's:.*<revision>\(.*\)</revision>.*:\1:p' "$ROOT/pom.xml"; }
 
+# module NAME: prints the directory of a module, such as core/engine for engine.
+module() {
+  local pom=("$ROOT"/*/"$1"/pom.xml)
+  [ -f "${pom[0]}" ] || { echo "$1"; return; }
+  dirname "${pom[0]#"$ROOT"/}"
+}
+
 # Every build begins here. A file that is edited during the build is newer than STARTED.
 start_build() {
   MVN=$(find_maven)
@@ -16,7 +23,7 @@ start_build() {
   touch "$STARTED"
   # The jars of another version would be on the class path too.
   if [ "$(cat "$ROOT/target/version" 2>/dev/null)" != "$(product_version)" ]; then
-    rm -rf "$ROOT"/*/target/{*.jar,lib,image-lib,built}
+    rm -rf "$ROOT"/*/*/target/{*.jar,lib,image-lib,built}
     product_version >"$ROOT/target/version"
   fi
 }
@@ -32,18 +39,18 @@ maven() (
 up_to_date() {
   local stamp=$ROOT/$1/target/built
   [ -f "$stamp" ] &&
-    [ -z "$(find "$ROOT"/pom.xml "$ROOT"/*/pom.xml "$ROOT"/*/src/main -newer "$stamp" -print -quit)" ]
+    [ -z "$(find "$ROOT"/pom.xml "$ROOT"/*/*/pom.xml "$ROOT"/*/*/src/main -newer "$stamp" -print -quit)" ]
 }
 
 mark_built() {
-  local module
-  for module; do touch -r "$STARTED" "$ROOT/$module/target/built"; done
+  local directory
+  for directory; do touch -r "$STARTED" "$ROOT/$directory/target/built"; done
 }
 
 # build MODULE...: packages the modules and their dependencies, without tests or checks.
 build() {
-  local module stale=() log=$ROOT/target/build.log
-  for module; do up_to_date "$module" || stale+=("$module"); done
+  local name stale=() log=$ROOT/target/build.log
+  for name; do up_to_date "$(module "$name")" || stale+=("$(module "$name")"); done
   ((${#stale[@]})) || return 0
   start_build
   note 'building (log: target/build.log)'
@@ -60,15 +67,27 @@ checked_build() {
   start_build
   # Maven would consider those classes up to date and skip the analysis.
   if [ -f "$UNCHECKED" ]; then
-    rm -rf "$ROOT"/*/target/{classes,generated-sources,maven-status} "$UNCHECKED"
+    rm -rf "$ROOT"/*/*/target/{classes,generated-sources,maven-status} "$UNCHECKED"
   fi
-  maven --fail-at-end "$@" verify
+  local arguments=() name directories
+  while (($#)); do
+    arguments+=("$1")
+    # -pl also takes a module's name alone.
+    if [[ ($1 == -pl || $1 == --projects) && $# -gt 1 ]]; then
+      directories=
+      for name in ${2//,/ }; do directories+=${directories:+,}$(module "$name"); done
+      arguments+=("$directories")
+      shift
+    fi
+    shift
+  done
+  maven --fail-at-end "${arguments[@]}" verify
 }
 
 # Builds the plugin archives and the chart archive in dist/.
 dist() {
   local tools
-  build cli sandbox
+  build cli sandbox images
   tools=$(install_tools)
   rm -f "$ROOT"/dist/*.tgz
   "$tools/helm" package "$ROOT/chart" --destination "$ROOT/dist" >&2

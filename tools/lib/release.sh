@@ -41,13 +41,14 @@ release() {
   [[ ! $key ]] || signing+=(--key "$key")
   [[ ! $private ]] || signing+=(--use-signing-config=false --tlog-upload=false)
 
-  local cosign helm version out=$ROOT/dist/release
+  local cosign helm version answer out=$ROOT/dist/release
   cosign=$(find_tool cosign)
   helm=$(install_tools)/helm
   version=$(product_version)
-  if "$helm" show chart "oci://$registry/charts/nodewright" --version "$version" "${http[@]}" >/dev/null 2>&1; then
+  if answer=$("$helm" show chart "oci://$registry/charts/nodewright" --version "$version" "${http[@]}" 2>&1); then
     die "$registry already has version $version; raise <revision> in pom.xml"
   fi
+  [[ $answer == *': not found'* ]] || die "cannot tell whether $registry already has version $version: $answer"
   release_files
   # First, so that a wrong key or password publishes nothing.
   "$cosign" sign-blob "${signing[@]}" --bundle "$out/checksums.txt.sigstore.json" "$out/checksums.txt" >/dev/null
@@ -58,7 +59,7 @@ release() {
 # Builds everything, and collects the downloads.
 release_files() {
   local work
-  rm -f "$ROOT"/*/target/built # the plugin records the commit
+  rm -f "$ROOT"/*/*/target/built # the plugin records the commit
   "$ROOT/nodewright" images --platform all --out "$ROOT/target/release-images" >&2
   NODEWRIGHT_RELEASE_URL=$url dist >/dev/null
   rm -rf "$out"

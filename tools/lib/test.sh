@@ -18,9 +18,9 @@ lint() (
 test_suite() {
   local excluded=$1
   shift
-  rm -rf "$ROOT"/*/target/surefire-reports
+  rm -rf "$ROOT"/*/*/target/surefire-reports
   checked_build -Dexcluded.test.groups="$excluded" "$@"
-  if (($# == 0)); then mark_built bench cli sandbox; fi
+  if (($# == 0)); then mark_built apps/cli packaging/images testing/{bench,e2e,sandbox,simulation}; fi
   "$ROOT/tools/skipped-tests" "$ROOT"
 }
 
@@ -33,7 +33,7 @@ selected_tests() {
 # matrix [VERSION...]: by default, every supported Kubernetes version.
 matrix() {
   local versions=${*:-all}
-  selected_tests -pl cli -am -Dtest=VersionMatrixTest,PluginMatrixTest "-Dkubernetes.versions=${versions// /,}"
+  selected_tests -pl cli,system-tests -am -Dtest=VersionMatrixTest,PluginMatrixTest "-Dkubernetes.versions=${versions// /,}"
 }
 
 # kills [--short] [MAVEN-ARGUMENT...]
@@ -43,7 +43,7 @@ kills() {
     method=aRerunEndsTheSameAfterOneRound
     shift
   fi
-  rm -f "$ROOT/sandbox/target/kill-drill.txt"
-  selected_tests -pl sandbox -am "-Dtest=KillDrillTest#$method" "$@"
-  [ -s "$ROOT/sandbox/target/kill-drill.txt" ] || die 'the kill test did not run'
+  rm -f "$ROOT/testing/system-tests/target/kill-drill.txt"
+  selected_tests -pl system-tests -am "-Dtest=KillDrillTest#$method" "$@"
+  [ -s "$ROOT/testing/system-tests/target/kill-drill.txt" ] || die 'the kill test did not run'
 }

@@ -1,5 +1,5 @@
 # Generated from io.nodewright.api.v1alpha1 and crd-overlay.yaml; do not edit.
-# To regenerate: mvn test -pl api -Dtest=CrdFilesTest -Dgolden.update
+# To regenerate: mvn test -pl core/api -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest=CrdFilesTest -Dgolden.update
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

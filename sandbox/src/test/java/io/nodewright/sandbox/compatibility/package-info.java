@@ -1,5 +1,0 @@
-/// Compatibility with earlier releases and with each supported Kubernetes version.
-@NullMarked
-package io.nodewright.sandbox.compatibility;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The operator under load, behind slow webhooks, on dead connections and with a stalled leader.
-@NullMarked
-package io.nodewright.sandbox.resilience;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// ArchUnit rules for all modules.
+@NullMarked
+package io.nodewright.architecture;
+
+import org.jspecify.annotations.NullMarked;

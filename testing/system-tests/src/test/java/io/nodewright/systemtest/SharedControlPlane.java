@@ -1,0 +1,49 @@
+package io.nodewright.systemtest;
+
+import io.nodewright.sandbox.Sandbox;
+import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestFolder;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/// Injects one [Sandbox] per JVM, with the CRDs and without nodes or an operator. For tests that
+/// only create objects with names of their own.
+public final class SharedControlPlane implements ParameterResolver {
+  @Override
+  public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+    return parameter.getParameter().getType() == Sandbox.class;
+  }
+
+  @Override
+  public Sandbox resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    return context
+        .getRoot()
+        .getStore(Namespace.GLOBAL)
+        .computeIfAbsent(Running.class, _ -> start(), Running.class)
+        .sandbox();
+  }
+
+  private static Running start() {
+    TestFolder folder = new TestFolder();
+    try {
+      Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
+      sandbox.installKinds();
+      return new Running(sandbox, folder);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private record Running(Sandbox sandbox, TestFolder folder) implements AutoCloseable {
+    @Override
+    public void close() {
+      sandbox.close();
+      folder.close();
+    }
+  }
+}

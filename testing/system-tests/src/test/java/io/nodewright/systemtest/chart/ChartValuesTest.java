@@ -1,0 +1,118 @@
+package io.nodewright.systemtest.chart;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.nodewright.api.job.JobSettings;
+import io.nodewright.operator.settings.OperatorSettings;
+import io.nodewright.sandbox.binaries.KubeProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/// Values whose effect depends on how Helm merges them, with Helm 3 and 4.
+@Tag("sandbox")
+class ChartValuesTest {
+
+  static List<KubeProgram> versions() {
+    return List.of(KubeProgram.HELM, KubeProgram.HELM_4);
+  }
+
+  @ParameterizedTest
+  @MethodSource("versions")
+  void nullRemovesFixedIdsFromEveryPod(KubeProgram version, @TempDir Path home) throws IOException {
+    List<JsonNode> objects =
+        render(
+            version,
+            home,
+            "controllerManager: {podSecurityContext: {runAsUser: null, runAsGroup: null, fsGroup: 0}}");
+
+    assertEquals(
+        List.of(
+            Helm.tree("{runAsNonRoot: true, fsGroup: 0, seccompProfile: {type: RuntimeDefault}}")),
+        objects.stream()
+            .map(object -> object.at("/spec/template/spec/securityContext"))
+            .filter(JsonNode::isObject)
+            .distinct()
+            .toList());
+  }
+
+  @ParameterizedTest
+  @MethodSource("versions")
+  void anEmptyLimitRangeIsDisabled(KubeProgram version, @TempDir Path home) throws IOException {
+    for (String empty : List.of("{}", "null")) {
+      assertFalse(
+          render(version, home, "limitRange: " + empty).stream()
+              .anyMatch(object -> object.path("kind").asString().equals("LimitRange")),
+          empty);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("versions")
+  void packagePodValuesReachTheOperator(KubeProgram version, @TempDir Path home) throws Exception {
+    String values =
+        """
+        controllerManager:
+          manager:
+            env:
+              packagePriorityClassName: system-node-critical
+              packagePullPolicy: IfNotPresent
+              runtimeRequiredTaint: example.com/gate:NoSchedule
+        """;
+    JobSettings jobs =
+        OperatorSettings.from(Installation.environment(render(version, home, values))).jobs();
+
+    assertEquals("system-node-critical", jobs.priorityClassName());
+    assertEquals("IfNotPresent", jobs.pullPolicy());
+    assertEquals("example.com/gate", jobs.runtimeRequiredTaint().key());
+  }
+
+  @ParameterizedTest
+  @MethodSource("versions")
+  void extrasReachThePods(KubeProgram version, @TempDir Path home) throws Exception {
+    List<JsonNode> objects =
+        render(
+            version,
+            home,
+            """
+      imagePullSecret: a
+      imagePullSecrets: [b, {name: c}, a]
+      controllerManager:
+        podLabels: {team: platform}
+        podAnnotations: {note: "1"}
+        manager: {extraEnv: [{name: JAVA_TOOL_OPTIONS, value: -Xss1m}]}
+      """);
+    List<JsonNode> pods =
+        objects.stream()
+            .map(object -> object.at("/spec/template"))
+            .filter(JsonNode::isObject)
+            .toList();
+
+    assertEquals(
+        List.of(Helm.tree("[{name: a}, {name: b}, {name: c}]")),
+        pods.stream().map(pod -> pod.at("/spec/imagePullSecrets")).distinct().toList());
+    assertEquals(
+        "a,b,c", OperatorSettings.from(Installation.environment(objects)).jobs().imagePullSecret());
+    assertEquals("-Xss1m", Installation.environment(objects).get("JAVA_TOOL_OPTIONS"));
+    JsonNode operator =
+        pods.stream()
+            .filter(pod -> pod.at("/metadata/labels").has("control-plane"))
+            .findFirst()
+            .orElseThrow();
+    assertEquals("platform", operator.at("/metadata/labels/team").stringValue());
+    assertEquals("1", operator.at("/metadata/annotations/note").stringValue());
+  }
+
+  private static List<JsonNode> render(KubeProgram version, Path home, String values)
+      throws IOException {
+    Path file = Files.writeString(home.resolve("values.yaml"), values);
+    return new Helm(home, version).objects("nodewright", "nodewright", List.of("--values=" + file));
+  }
+}

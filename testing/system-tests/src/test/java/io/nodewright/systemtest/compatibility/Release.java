@@ -1,0 +1,35 @@
+package io.nodewright.systemtest.compatibility;
+
+import io.nodewright.sandbox.process.Checkout;
+import java.nio.file.Path;
+
+/// The releases that this build must stay compatible with, oldest first.
+enum Release {
+  FIRST("d56e176"),
+  SECOND("064cfaec");
+
+  private final String commit;
+
+  Release(String commit) {
+    this.commit = commit;
+  }
+
+  String commit() {
+    return commit;
+  }
+
+  /// Committed recordings of the release, so that the default suite needs no git history.
+  Path fixtures() {
+    return Checkout.root().resolve("testing/system-tests/src/test/releases").resolve(commit);
+  }
+
+  /// Whether `-Drelease.record=COMMIT` asks this run to record the fixtures again.
+  boolean recording() {
+    return commit.equals(System.getProperty("release.record"));
+  }
+
+  @Override
+  public String toString() {
+    return commit;
+  }
+}

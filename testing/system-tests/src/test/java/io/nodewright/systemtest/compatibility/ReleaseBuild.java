@@ -1,0 +1,81 @@
+package io.nodewright.systemtest.compatibility;
+
+import io.nodewright.sandbox.binaries.ProgramCache;
+import io.nodewright.sandbox.process.Checkout;
+import io.nodewright.sandbox.process.Commands;
+import io.nodewright.sandbox.process.FolderRemoval;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A release, built from git history into the user's cache.
+///
+/// @param root its source tree
+record ReleaseBuild(Path root) {
+  /// Builds the release, unless it is cached.
+  static ReleaseBuild provide(Release release) throws IOException {
+    Path cache =
+        Files.createDirectories(
+            ProgramCache.caches(System.getenv()).resolve("nodewright-releases"));
+    Path root = cache.resolve(release.commit());
+    if (!Files.exists(root)) {
+      Path work = Files.createTempDirectory(cache, "build");
+      try {
+        export(release.commit(), work);
+        build(work);
+        Files.move(work, root);
+      } finally {
+        FolderRemoval.of(work);
+      }
+    }
+    return new ReleaseBuild(root);
+  }
+
+  Path classes(String module) {
+    return root.resolve(module).resolve("target/classes");
+  }
+
+  /// The class path of the module's container image.
+  List<Path> classPath(String module) throws IOException {
+    try (Stream<Path> files = Files.walk(root.resolve(module).resolve("target"))) {
+      return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+    }
+  }
+
+  private static void export(String commit, Path work) throws IOException {
+    String archive = work.resolve("source.tar").toString();
+    try {
+      Commands.run(
+          new ProcessBuilder("git", "archive", "-o", archive, commit)
+              .directory(Checkout.root().toFile()));
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot read commit " + commit + "; in a shallow clone, run git fetch --unshallow", e);
+    }
+    Commands.run(
+        new ProcessBuilder("tar", "-xf", archive, "--exclude=*/src/test").directory(work.toFile()));
+  }
+
+  private static void build(Path work) throws IOException {
+    // Static analysis takes most of the build time and does not affect the classes.
+    Path pom = work.resolve("pom.xml");
+    Files.writeString(
+        pom, Files.readString(pom).replaceAll("<arg>-Xplugin:ErrorProne.*</arg>", ""));
+    String home = System.getProperty("maven.home");
+    ProcessBuilder maven =
+        new ProcessBuilder(
+            home == null ? "mvn" : home + "/bin/mvn",
+            "-B",
+            "-q",
+            "-DskipTests",
+            "-Dspotless.skip",
+            "-pl",
+            "sandbox",
+            "-am",
+            "package");
+    maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    Commands.run(maven.directory(work.toFile()));
+  }
+}

@@ -1,0 +1,39 @@
+package io.nodewright.systemtest.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Secret scanners flag any committed private key, even one that protects nothing.
+class ReleaseFixturesTest {
+  @ParameterizedTest(name = "the fixtures of {0} contain no private key")
+  @EnumSource
+  void containNoPrivateKey(Release release) throws IOException {
+    try (Stream<Path> files = Files.list(release.fixtures())) {
+      for (Path file : files.toList()) {
+        assertNoKey(Files.readAllBytes(file), file.toString());
+      }
+    }
+    JsonNode recording = new JsonMapper().readTree(release.fixtures().resolve(StoredState.OBJECTS));
+    for (JsonNode object : recording.required("objects")) {
+      if (object.path("kind").asString().equals("Secret")) {
+        for (var entry : object.path("data").properties()) {
+          assertNoKey(Base64.getDecoder().decode(entry.getValue().asString()), entry.getKey());
+        }
+      }
+    }
+  }
+
+  private static void assertNoKey(byte[] content, String where) {
+    assertFalse(new String(content, StandardCharsets.ISO_8859_1).contains("PRIVATE KEY"), where);
+  }
+}

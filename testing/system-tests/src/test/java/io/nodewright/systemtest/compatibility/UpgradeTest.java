@@ -1,0 +1,131 @@
+package io.nodewright.systemtest.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.api.Keys;
+import io.nodewright.sandbox.ChartRelease;
+import io.nodewright.sandbox.Edits;
+import io.nodewright.sandbox.OperatorProcess;
+import io.nodewright.sandbox.Sandbox;
+import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.binaries.KubernetesVersion;
+import io.nodewright.systemtest.rollout.RolloutWatch;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// This build takes over a rollout from each earlier release in the middle of a drain.
+@Tag("sandbox")
+@ParameterizedClass(name = "{0}")
+@EnumSource(Release.class)
+class UpgradeTest {
+  private final TestFolder folder = new TestFolder();
+  private final Release release;
+  private final Sandbox sandbox;
+  private final BlockedRollout rollout;
+
+  UpgradeTest(Release release) throws IOException {
+    this.release = release;
+    rollout =
+        switch (release) {
+          case FIRST -> new RebootRollout(startSandbox(3));
+          case SECOND -> new ConfigEditRollout(startSandbox(ConfigEditRollout.NODES.size()));
+        };
+    sandbox = rollout.sandbox;
+  }
+
+  @AfterEach
+  void close() {
+    sandbox.close();
+    folder.close();
+  }
+
+  @Test
+  @Tag("slow")
+  void fromTheRunningRelease() throws Exception {
+    ReleaseBuild previous = ReleaseBuild.provide(release);
+    ChartRelease installed =
+        ChartRelease.install(
+            sandbox,
+            previous.root().resolve("chart"),
+            List.of("controllerManager.manager.agent.repository=nodewright.local/previous-agent"));
+    sandbox.images().addAgent(installed.agentImage(), previous.classPath("agent"));
+    try (OperatorProcess _ = installed.startOperator(previous.classPath("operator"))) {
+      rollout.start();
+      rollout.awaitBlocked(Instant.EPOCH);
+    }
+    if (release.recording()) {
+      StoredState.record(sandbox, release);
+    }
+
+    assertTakesOver(ChartRelease.install(sandbox, List.of()));
+  }
+
+  @Test
+  void fromRecordedState() throws Exception {
+    ChartRelease chart = ChartRelease.install(sandbox, List.of());
+    StoredState.load(sandbox, release);
+
+    assertTakesOver(chart);
+  }
+
+  private Sandbox startSandbox(int nodes) throws IOException {
+    // The first release's CRD installs only on 1.34.
+    return Sandbox.start(
+        SandboxOptions.in(folder.path())
+            .withKubernetes(KubernetesVersion.V1_34)
+            .withNodes(nodes)
+            .withAudit());
+  }
+
+  private void assertTakesOver(ChartRelease chart) throws IOException {
+    String stored = webhookCertificate();
+    Instant upgraded = Instant.now();
+    try (RolloutWatch watch = new RolloutWatch(sandbox.client(), "training");
+        OperatorProcess operator = chart.startOperator()) {
+      rollout.awaitBlocked(upgraded);
+      rollout.finish();
+
+      assertEquals(rollout.maxUnavailable(), watch.mostOurs(), "nodes cordoned at once");
+      assertHonorsHostRecords();
+      // The API server has called the webhooks by now, so the stored certificate is also served.
+      assertEquals(stored, webhookCertificate(), "the stored certificate is adopted");
+      operator.kill();
+    }
+  }
+
+  /// Without its node state, node-0 starts over. The previous agent's records must then stop the
+  /// apply step from running again; its check always runs.
+  private void assertHonorsHostRecords() {
+    int before = rollout.journal("node-0").size();
+    Edits.edit(
+        sandbox.client().nodes().withName("node-0"),
+        node ->
+            node.toBuilder()
+                .editMetadata()
+                .removeFromAnnotations(Keys.nodeState(BlockedRollout.NAME))
+                .endMetadata()
+                .build());
+    rollout.await("node-0 starts over", () -> rollout.journal("node-0").size() > before);
+    String first = rollout.journal("node-0").get(before);
+    assertTrue(first.startsWith("base apply-check"), first);
+  }
+
+  private String webhookCertificate() {
+    return sandbox
+        .client()
+        .secrets()
+        .inNamespace(OperatorProcess.NAMESPACE)
+        .withName("webhook-cert")
+        .require()
+        .getData()
+        .getOrDefault("tls.crt", "");
+  }
+}

@@ -1,0 +1,99 @@
+package io.nodewright.systemtest.rollout;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.status.Status;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Gives the objects of a real rollout to kstatus and to the Argo CD health check. Slow, because it
+/// compiles `tools/gitops-health`.
+@Tag("sandbox")
+@Tag("slow")
+class GitOpsHealthTest {
+
+  private final KubernetesSerialization serialization = new KubernetesSerialization();
+
+  @Test
+  void followsARolloutFromCreationToFailure(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    List<NodeWright> seen = new ArrayList<>();
+    try (Cluster cluster =
+        new Cluster(options -> options.withNodes(0).withHollowNodes(1).withWorkloads(), Map.of())) {
+      Supplier<NodeWright> stored =
+          cluster.client().resources(NodeWright.class).withName("nw")::get;
+      seen.add(apply(cluster, 0, "1.0.0"));
+      cluster.await("nw", Status.WAITING);
+      seen.add(stored.get());
+      apply(cluster, 1, "1.0.0");
+      cluster.await("nw", Status.COMPLETE).apply(OtherControllersTest.GUARDED_POD);
+      seen.add(stored.get());
+      seen.add(apply(cluster, 1, "2.0.0"));
+      cluster.until("it stalls", () -> cluster.condition("nw", "Stalled").isPresent());
+      seen.add(stored.get());
+    }
+    assertEquals(
+        List.of(
+            "InProgress Progressing",
+            "InProgress Suspended",
+            "Current Healthy",
+            "InProgress Progressing",
+            "Failed Degraded"),
+        judge(seen, folder));
+  }
+
+  private NodeWright apply(Cluster cluster, int budget, String version) {
+    String manifest =
+        """
+    apiVersion: nodewright.nvidia.com/v1alpha1
+    kind: NodeWright
+    metadata: {name: nw}
+    spec:
+      interruptionBudget: {count: %d}
+      drainConfig: {timeout: 2s}
+      packages: {tune: {version: %s, image: example/tune, interrupt: {type: reboot}}}
+    """
+            .formatted(budget, version);
+    return cluster
+        .client()
+        .resource(serialization.unmarshal(manifest, NodeWright.class))
+        .serverSideApply();
+  }
+
+  private List<String> judge(List<NodeWright> objects, Path folder)
+      throws IOException, InterruptedException {
+    String patch = Files.readString(Cluster.project().resolve("samples/gitops/argocd-health.yaml"));
+    String lua =
+        serialization
+            .unmarshal(patch, ConfigMap.class)
+            .getData()
+            .getOrDefault("resource.customizations.health.nodewright.nvidia.com_NodeWright", "");
+    List<String> command = new ArrayList<>();
+    command.add(Cluster.project().resolve("tools/gitops-health/run").toString());
+    command.add(Files.writeString(folder.resolve("health.lua"), lua).toString());
+    for (NodeWright object : objects) {
+      command.add(
+          Files.writeString(folder.resolve(command.size() + ".json"), serialization.asJson(object))
+              .toString());
+    }
+    Process process =
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    try (BufferedReader output = process.inputReader()) {
+      List<String> lines = output.lines().toList();
+      assertEquals(0, process.waitFor());
+      return lines;
+    }
+  }
+}
