@@ -40,38 +40,38 @@ class AcceptedManifestTest {
 
   static Stream<Arguments> accepted() {
     List<Arguments> rows = new ArrayList<>();
-    rows.add(top("A24 a good config", anApplyPackage(), ""));
+    rows.add(top("a good config", anApplyPackage(), ""));
     rows.add(
         top(
-            "A24 check mode without work mode",
+            "check mode without work mode",
             anApplyPackage().steps("post-interrupt-check", aCheck()),
             ""));
-    rows.add(top("A24 root_dir of tools", anApplyPackage().with("root_dir", "\"/\""), ""));
-    rows.add(step("B23 0.0 is an integer", aStep("a.sh").codes("0.0"), ""));
-    rows.add(step("B24 codes out of range", aStep("a.sh").codes("0, 256, -1"), "can never match"));
+    rows.add(top("root_dir of tools", anApplyPackage().with("root_dir", "\"/\""), ""));
+    rows.add(step("0.0 is an integer", aStep("a.sh").codes("0.0"), ""));
+    rows.add(step("codes out of range", aStep("a.sh").codes("0, 256, -1"), "can never match"));
     rows.add(
         top(
-            "B45 unknown field",
+            "unknown field",
             anApplyPackage().with("on-host", "1"),
             "/on-host: unknown field, ignored"));
     rows.add(
         step(
-            "B45 unknown field of a step",
+            "unknown field of a step",
             aStep("a.sh").with("return_codes", "[1]"),
             "/modes/apply/0/return_codes: unknown field, ignored"));
     rows.add(
         arguments(
-            "B44 a doubled key, the last one counts",
+            "a doubled key, the last one counts",
             anApplyPackage().json().replaceFirst("\\{", "{\"package_name\": 5, "),
             "/package_name: duplicate key"));
     rows.add(
         top(
-            "B30 the mode interrupt is never run",
+            "the mode interrupt is never run",
             anApplyPackage().steps("interrupt", aStep("a.sh")),
             "steps of mode \"interrupt\" are never run"));
     for (String version :
         List.of("1.0.0", "1.0.0-dev", "1.0.0+build1", "2024.12.19", "1.0.0-0.a-b")) {
-      rows.add(top("B20 good version " + version, anApplyPackage().version(version), ""));
+      rows.add(top("good version " + version, anApplyPackage().version(version), ""));
     }
     return rows.stream();
   }
@@ -93,11 +93,11 @@ class AcceptedManifestTest {
 
   static Stream<Arguments> checkNames() {
     return Stream.of(
-        arguments("A24 rule 5: one extension", "b.sh", "b_check.sh"),
-        arguments("A24 rule 5: no extension", "a", "a_check"),
-        arguments("A24 rule 5: two extensions", "a.tar.gz", "a.tar_check.gz"),
-        arguments("A24 rule 5: a dot at the end", "a.", "a_check"),
-        arguments("A24 rule 5: a dot in a directory", "d.v1/a", "d.v1/a_check"));
+        arguments("rule 5: one extension", "b.sh", "b_check.sh"),
+        arguments("rule 5: no extension", "a", "a_check"),
+        arguments("rule 5: two extensions", "a.tar.gz", "a.tar_check.gz"),
+        arguments("rule 5: a dot at the end", "a.", "a_check"),
+        arguments("rule 5: a dot in a directory", "d.v1/a", "d.v1/a_check"));
   }
 
   @ParameterizedTest(name = "{0}")

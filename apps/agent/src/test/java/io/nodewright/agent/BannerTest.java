@@ -25,7 +25,7 @@ class BannerTest {
   }
 
   @Test
-  @DisplayName("A7 stdout begins with the banner")
+  @DisplayName("stdout begins with the banner")
   void banner() {
     String expected =
         """
@@ -61,7 +61,7 @@ class BannerTest {
   }
 
   @Test
-  @DisplayName("A9 the banner takes package and version from the resource id")
+  @DisplayName("the banner takes package and version from the resource id")
   void resourceIdWithUnderscore() {
     Ran ran = host.set("SKYHOOK_RESOURCE_ID", "nw-u-1_a_b_1.2.3").run("apply");
 
@@ -70,7 +70,7 @@ class BannerTest {
   }
 
   @Test
-  @DisplayName("A11 OVERLAY_ALWAYS_RUN_STEP=TRUE shows as True")
+  @DisplayName("OVERLAY_ALWAYS_RUN_STEP=TRUE shows as True")
   void alwaysRun() {
     Ran ran = host.set("OVERLAY_ALWAYS_RUN_STEP", "TRUE").run("apply");
 
@@ -79,7 +79,7 @@ class BannerTest {
   }
 
   @Test
-  @DisplayName("A12 an empty SKYHOOK_ROOT_DIR is the default")
+  @DisplayName("an empty SKYHOOK_ROOT_DIR is the default")
   void emptyRootDir() {
     Ran ran = host.set("SKYHOOK_ROOT_DIR", "").run("apply");
 
@@ -88,7 +88,7 @@ class BannerTest {
   }
 
   @Test
-  @DisplayName("A14 SKYHOOK_AGENT_BUFFER_LIMIT has no effect and is not in the banner")
+  @DisplayName("SKYHOOK_AGENT_BUFFER_LIMIT has no effect and is not in the banner")
   void bufferLimit() {
     Ran ran = host.set("SKYHOOK_AGENT_BUFFER_LIMIT", "1").run("apply");
 
@@ -98,7 +98,7 @@ class BannerTest {
   }
 
   @Test
-  @DisplayName("A15 the header shows path, arguments, codes, idempotence and on_host")
+  @DisplayName("the header shows path, arguments, codes, idempotence and on_host")
   void header() throws IOException {
     host.config(
         PackageJson.aPackage()
@@ -118,7 +118,7 @@ class BannerTest {
   }
 
   @Test
-  @DisplayName("A16 a skipped step prints no header")
+  @DisplayName("a skipped step prints no header")
   void skippedStep() {
     host.run("apply");
 
@@ -126,7 +126,7 @@ class BannerTest {
   }
 
   @Test
-  @DisplayName("A17 an upgrade step's header shows the two versions")
+  @DisplayName("an upgrade step's header shows the two versions")
   void upgradeHeader() throws IOException {
     host.write(TestHost.STATE + "/history/tuning.json", "{\"current-version\": \"1.0.0\"}");
     host.config(

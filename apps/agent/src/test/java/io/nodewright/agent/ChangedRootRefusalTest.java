@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangedRootRefusalTest {
 
   @Test
-  @DisplayName("B37 B40 the first step of a run is no program: the agent still says why")
+  @DisplayName("the first step of a run is no program: the agent still says why")
   void firstStepIsNoProgram(@TempDir Path directory) throws IOException, InterruptedException {
     Assumptions.assumeTrue(
         Capabilities.mayChangeRoot(), "needs the right to change root: run the tests as root");

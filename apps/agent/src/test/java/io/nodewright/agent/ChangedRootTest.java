@@ -55,7 +55,7 @@ class ChangedRootTest {
 
   @Test
   @DisplayName(
-      "A36 U2 an on-host step sees the host, a step in the container sees the agent's files")
+      "an on-host step sees the host, a step in the container sees the agent's files")
   void onHostAndInContainer() throws IOException {
     host.write("/etc/only-on-host", "");
     String script =
@@ -80,7 +80,7 @@ class ChangedRootTest {
   }
 
   @Test
-  @DisplayName("A37 U18 the working directory of an on-host step is COPY on the host")
+  @DisplayName("the working directory of an on-host step is COPY on the host")
   void workingDirectory() throws IOException {
     assertEquals(
         TestHost.COPY + "\n0022\n", printed(aStep("a.sh"), "pwd; umask; echo x > relative"));
@@ -88,7 +88,7 @@ class ChangedRootTest {
   }
 
   @Test
-  @DisplayName("A37 U18 many starts from several threads never change the agent's own root")
+  @DisplayName("many starts from several threads never change the agent's own root")
   void agentKeepsItsRoot() throws IOException {
     Path proof = Files.writeString(directory.resolve("proof"), "here");
     host.set("OVERLAY_ALWAYS_RUN_STEP", "true").set("SKYHOOK_AGENT_WRITE_LOGS", "false");
@@ -102,17 +102,17 @@ class ChangedRootTest {
 
   @Test
   @DisplayName(
-      "A39 stdin is empty though the host has no /dev/null, and no descriptor is inherited")
+      "stdin is empty though the host has no /dev/null, and no descriptor is inherited")
   void descriptors() throws IOException {
     assertEquals("end\n", printed(aStep("a.sh"), "cat && echo end"));
   }
 
   static Stream<Arguments> results() {
     return Stream.of(
-        arguments("A42 U1 code 3 of 0, 3", "0, 3", "exit 3", 0, ""),
-        arguments("A43 U1 code 77 of 0, 1", "0, 1", "exit 77", 1, "exit_code=\"77\""),
-        arguments("A44 SIGTERM though 143 is listed", "143", "kill -TERM $$", 1, "\"SIGTERM\""),
-        arguments("A45 exit 143 when listed", "143", "exit 143", 0, ""));
+        arguments("code 3 of 0, 3", "0, 3", "exit 3", 0, ""),
+        arguments("code 77 of 0, 1", "0, 1", "exit 77", 1, "exit_code=\"77\""),
+        arguments("SIGTERM though 143 is listed", "143", "kill -TERM $$", 1, "\"SIGTERM\""),
+        arguments("exit 143 when listed", "143", "exit 143", 0, ""));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -131,16 +131,16 @@ class ChangedRootTest {
   static Stream<Arguments> notExecutable() {
     return Stream.of(
         arguments(
-            "B37 neither script nor program",
+            "neither script nor program",
             "echo no interpreter line\n",
             "cannot execute \"a.sh\": no \"#!\" line and not a program for this machine"),
         arguments(
-            "B38 Windows line ends",
+            "Windows line ends",
             "#!/bin/bash\r\necho x\r\n",
             "cannot execute \"a.sh\": interpreter \"/bin/bash\\r\" not found on the host"
                 + " (file has Windows line ends)"),
         arguments(
-            "B39 interpreter absent on the host, though in the container",
+            "interpreter absent on the host, though in the container",
             "#!/usr/bin/setpriv\n",
             "cannot execute \"a.sh\": interpreter \"/usr/bin/setpriv\" not found on the host"));
   }
@@ -170,7 +170,7 @@ class ChangedRootTest {
   }
 
   @Test
-  @DisplayName("B50 a command that the container has, but not the host")
+  @DisplayName("a command that the container has, but not the host")
   void commandNotOnTheHost() {
     Ran ran = host.interrupt("{\"type\":\"service_restart\"}");
 
@@ -180,7 +180,7 @@ class ChangedRootTest {
   }
 
   @Test
-  @DisplayName("A38 a step is made executable on the host")
+  @DisplayName("a step is made executable on the host")
   void madeExecutable() throws IOException {
     Files.setPosixFilePermissions(host.step("a.sh"), PosixFilePermissions.fromString("rw-r--r--"));
 
@@ -188,7 +188,7 @@ class ChangedRootTest {
   }
 
   @Test
-  @DisplayName("A36 U2 ROOT / is not changed into and needs no right")
+  @DisplayName("ROOT / is not changed into and needs no right")
   void rootIsSlash() throws IOException {
     String base = host.root.toString();
     host.set("SKYHOOK_ROOT_DIR", base + "/state").set("SKYHOOK_LOG_DIR", base + "/logs");

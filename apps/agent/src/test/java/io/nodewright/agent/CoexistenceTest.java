@@ -41,7 +41,7 @@ class CoexistenceTest {
   }
 
   @Test
-  @DisplayName("A101 a host that 6.x worked on: nothing is done twice, the version is known")
+  @DisplayName("a host that 6.x worked on: nothing is done twice, the version is known")
   void afterSix() throws IOException {
     host.write(LEGACY, "2026-01-01 00:00:00.123456");
     host.write(
@@ -60,7 +60,7 @@ class CoexistenceTest {
   }
 
   @Test
-  @DisplayName("A101 a host that 7.x worked on: nothing is done twice")
+  @DisplayName("a host that 7.x worked on: nothing is done twice")
   void afterSeven() throws IOException {
     host.write(
         TestHost.FLAGS
@@ -74,7 +74,7 @@ class CoexistenceTest {
   }
 
   @Test
-  @DisplayName("A101 what this agent leaves is what 6.x and 7.x look for, and so is the way back")
+  @DisplayName("what this agent leaves is what 6.x and 7.x look for, and so is the way back")
   void backAgain() throws IOException {
     assertEquals(0, host.run("apply").exit());
     assertEquals(0, host.run("apply-check").exit());

@@ -20,34 +20,34 @@ class CommandLineTest {
 
   static Stream<Arguments> refusedArguments() {
     return Stream.of(
-        arguments("A2 U8 no arguments", List.of(), "2, 3 or 4 arguments are needed, not 0"),
-        arguments("A2 U8 one argument", List.of("apply"), "arguments are needed, not 1"),
+        arguments("no arguments", List.of(), "2, 3 or 4 arguments are needed, not 0"),
+        arguments("one argument", List.of("apply"), "arguments are needed, not 1"),
         arguments(
-            "A2 U8 five arguments", List.of("apply", "/a", "/b", "", ""), "are needed, not 5"),
-        arguments("A2 U8 --version x", List.of("--version", "x"), "--version takes no arguments"),
-        arguments("B1 an unknown word alone", List.of("overhaul"), "are needed, not 1"),
+            "five arguments", List.of("apply", "/a", "/b", "", ""), "are needed, not 5"),
+        arguments("--version x", List.of("--version", "x"), "--version takes no arguments"),
+        arguments("an unknown word alone", List.of("overhaul"), "are needed, not 1"),
         arguments(
-            "A5 relative ROOT",
+            "relative ROOT",
             List.of("apply", "host", "/pkg"),
             "ROOT \"host\" is not an absolute path"),
         arguments(
-            "A5 relative COPY",
+            "relative COPY",
             List.of("apply", "/host", "pkg"),
             "COPY \"pkg\" is not an absolute path"),
         arguments(
-            "B2 relative ROOT of a check",
+            "relative ROOT of a check",
             List.of("config-check", "host", "/pkg"),
             "ROOT \"host\" is not an absolute path"),
         arguments(
-            "B3 relative COPY of the short form",
+            "relative COPY of the short form",
             List.of("apply", "pkg"),
             "COPY \"pkg\" is not an absolute path"),
         arguments(
-            "B4 an interrupt with empty DATA",
+            "an interrupt with empty DATA",
             List.of("interrupt", "/host", "/pkg", ""),
             "interrupt needs DATA"),
         arguments(
-            "B5 DATA for another mode",
+            "DATA for another mode",
             List.of("apply", "/host", "/pkg", "x"),
             "mode \"apply\" takes no DATA"));
   }
@@ -66,24 +66,24 @@ class CommandLineTest {
 
   static Stream<Arguments> readArguments() {
     return Stream.of(
-        arguments("A3 apply COPY", List.of("apply", "/c"), "apply", "/root", "/c", ""),
-        arguments("A3 apply ROOT COPY", List.of("apply", "/r", "/c"), "apply", "/r", "/c", ""),
+        arguments("apply COPY", List.of("apply", "/c"), "apply", "/root", "/c", ""),
+        arguments("apply ROOT COPY", List.of("apply", "/r", "/c"), "apply", "/r", "/c", ""),
         arguments(
-            "A3 apply ROOT COPY with empty DATA",
+            "apply ROOT COPY with empty DATA",
             List.of("apply", "/r", "/c", ""),
             "apply",
             "/r",
             "/c",
             ""),
         arguments(
-            "A4 interrupt COPY DATA",
+            "interrupt COPY DATA",
             List.of("interrupt", "/c", "e30="),
             "interrupt",
             "/root",
             "/c",
             "e30="),
         arguments(
-            "A4 interrupt ROOT COPY DATA",
+            "interrupt ROOT COPY DATA",
             List.of("interrupt", "/r", "/c", "e30="),
             "interrupt",
             "/r",
@@ -104,11 +104,11 @@ class CommandLineTest {
 
   static Stream<Arguments> unknownModes() {
     return Stream.of(
-        arguments("A6 an unknown mode", List.of("prepare", "/host", "/pkg")),
-        arguments("A6 an unknown mode wins over bad paths", List.of("prepare", "host", "pkg")),
-        arguments("B7 a misspelt mode", List.of("aply", "/host", "/pkg")),
-        arguments("B7 a mode in capitals", List.of("Apply", "/host", "/pkg")),
-        arguments("B7 a stage that is no mode", List.of("uninstall-interrupt", "/pkg", "e30=")));
+        arguments("an unknown mode", List.of("prepare", "/host", "/pkg")),
+        arguments("an unknown mode wins over bad paths", List.of("prepare", "host", "pkg")),
+        arguments("a misspelt mode", List.of("aply", "/host", "/pkg")),
+        arguments("a mode in capitals", List.of("Apply", "/host", "/pkg")),
+        arguments("a stage that is no mode", List.of("uninstall-interrupt", "/pkg", "e30=")));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -134,7 +134,7 @@ class CommandLineTest {
   }
 
   @Test
-  @DisplayName("B6 an interrupt without DATA is read as the short form and hinted at")
+  @DisplayName("an interrupt without DATA is read as the short form and hinted at")
   void forgottenData(@TempDir Path directory) throws IOException {
     TestHost host = new TestHost(directory);
 

@@ -106,14 +106,14 @@ class FuzzTest {
   }
 
   @Test
-  @DisplayName("A98 U8 5,000 mutated config.json files and interrupt payloads")
+  @DisplayName("5,000 mutated config.json files and interrupt payloads")
   void someThousands() throws IOException {
     inputs(0, 5_000);
   }
 
   @Tag("slow")
   @Test
-  @DisplayName("A98 U8 1,000,000 mutated config.json files and interrupt payloads")
+  @DisplayName("1,000,000 mutated config.json files and interrupt payloads")
   void oneMillion() throws IOException {
     inputs(1_000_000, 2_000_000);
   }

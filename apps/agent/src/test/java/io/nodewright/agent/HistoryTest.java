@@ -55,14 +55,14 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("A71 without history PREVIOUS is unknown and no file is made")
+  @DisplayName("without history PREVIOUS is unknown and no file is made")
   void noHistory() {
     assertEquals("told <unknown> <2.0.0> <unknown 2.0.0>", told("upgrade"));
     assertFalse(host.exists(TestHost.STATE + "/history"));
   }
 
   @Test
-  @DisplayName("A72 history 1.0.0 is told to upgrade and its check, which records the new version")
+  @DisplayName("history 1.0.0 is told to upgrade and its check, which records the new version")
   void upgrade() throws IOException {
     host.write(
         LEDGER,
@@ -95,13 +95,13 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("A72 the other modes are told no versions")
+  @DisplayName("the other modes are told no versions")
   void untold() {
     assertEquals("told <> <> <>", told("apply"));
   }
 
   @Test
-  @DisplayName("A73 a passed uninstall-check: uninstalled, markers of all modes gone, others stay")
+  @DisplayName("a passed uninstall-check: uninstalled, markers of all modes gone, others stay")
   void uninstalled() throws IOException {
     told("apply");
     told("upgrade");
@@ -122,7 +122,7 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("A73 a failed uninstall-check leaves markers and history")
+  @DisplayName("a failed uninstall-check leaves markers and history")
   void uninstallFailed() throws IOException {
     told("apply");
     told("apply-check");
@@ -135,7 +135,7 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("A74 of 100 entries and a new one 100 are left, newest first")
+  @DisplayName("of 100 entries and a new one 100 are left, newest first")
   void hundredEntries() throws IOException {
     String entries =
         IntStream.range(0, 100)
@@ -155,11 +155,11 @@ class HistoryTest {
 
   static Stream<Arguments> damaged() {
     return Stream.of(
-        arguments("A75 not JSON", "{\"current-ver"),
-        arguments("A75 empty", ""),
-        arguments("A75 an array", "[]"),
-        arguments("B53 a version that is no text", "{\"current-version\": 1}"),
-        arguments("B53 an entry without time", "{\"history\": [{\"version\": \"1\"}]}"));
+        arguments("not JSON", "{\"current-ver"),
+        arguments("empty", ""),
+        arguments("an array", "[]"),
+        arguments("a version that is no text", "{\"current-version\": 1}"),
+        arguments("an entry without time", "{\"history\": [{\"version\": \"1\"}]}"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -179,8 +179,8 @@ class HistoryTest {
 
   static Stream<Arguments> withoutVersion() {
     return Stream.of(
-        arguments("A75 field absent", "{\"history\": []}"),
-        arguments("A75 field empty", "{\"current-version\": \"\", \"history\": []}"));
+        arguments("field absent", "{\"history\": []}"),
+        arguments("field empty", "{\"current-version\": \"\", \"history\": []}"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -193,7 +193,7 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("A76 a ledger of 6.x is read, its entries are kept as they are")
+  @DisplayName("a ledger of 6.x is read, its entries are kept as they are")
   void olderLedger() throws IOException {
     String entry = "2024-05-06T07:08:09.123456+00:00";
     host.write(
@@ -209,7 +209,7 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("B53 a directory in the ledger's place")
+  @DisplayName("a directory in the ledger's place")
   void ledgerIsDirectory() throws IOException {
     Files.createDirectories(host.path(LEDGER));
 

@@ -55,7 +55,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("A61 an absent COPY is filled from the data directory, node files on top")
+  @DisplayName("an absent COPY is filled from the data directory, node files on top")
   void fillsCopy() throws IOException {
     Path image = host.imageDirectory();
     Files.createDirectories(image.getParent());
@@ -81,7 +81,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("B11 COPY and data directory absent")
+  @DisplayName("COPY and data directory absent")
   void nothingToFillFrom() throws IOException {
     host.runArguments("apply", host.root.toString(), "/copy");
 
@@ -92,7 +92,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("B11 a relative data directory")
+  @DisplayName("a relative data directory")
   void relativeDataDirectory() throws IOException {
     Ran ran = host.set("SKYHOOK_DATA_DIR", "image").run("apply");
 
@@ -100,7 +100,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("B10 COPY is a file")
+  @DisplayName("COPY is a file")
   void copyIsFile() throws IOException {
     host.write("/copy", "");
 
@@ -110,7 +110,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("B9 ROOT does not exist, then is a file")
+  @DisplayName("ROOT does not exist, then is a file")
   void rootIsNoDirectory() throws IOException {
     Path root = directory.resolve("no-root");
 
@@ -124,21 +124,21 @@ class HostPreparationTest {
 
   static Stream<Arguments> expected() {
     return Stream.of(
-        arguments("A65 missing files", List.of("b", "a"), "expected config files missing: b, a"),
+        arguments("missing files", List.of("b", "a"), "expected config files missing: b, a"),
         arguments(
-            "A66 U19 ../config.json",
+            "../config.json",
             List.of("../config.json"),
             "expected config file \"../config.json\" leads out of configmaps"),
         arguments(
-            "B43 /etc/passwd",
+            "/etc/passwd",
             List.of("/etc/passwd"),
             "expected config file \"/etc/passwd\" leads out of configmaps"),
         arguments(
-            "B43 a directory",
+            "a directory",
             List.of("dir"),
             "expected config file \"dir\" is not a regular file"),
         arguments(
-            "B43 all problems in one message",
+            "all problems in one message",
             List.of("/x", "dir", "a"),
             "expected config file \"/x\" leads out of configmaps; expected config file \"dir\" is"
                 + " not a regular file; expected config files missing: a"));
@@ -159,7 +159,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("A65 an expected file that is there, by a link and empty, is fine")
+  @DisplayName("an expected file that is there, by a link and empty, is fine")
   void expectedFileThere() throws IOException {
     host.config(anApplyPackage().expects("key"));
     host.write(CONFIG_MAPS + "..data/key", "");
@@ -168,7 +168,7 @@ class HostPreparationTest {
     assertEquals(0, host.run("apply").exit());
   }
 
-  @ParameterizedTest(name = "A67 {0} checks no expected file")
+  @ParameterizedTest(name = "{0} checks no expected file")
   @ValueSource(strings = {"uninstall", "uninstall-check"})
   void notExpected(String mode) throws IOException {
     host.config(anApplyPackage().expects("key"));
@@ -177,7 +177,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("A68 an absolute link in resolv.conf's place is followed inside ROOT")
+  @DisplayName("an absolute link in resolv.conf's place is followed inside ROOT")
   void resolvConf() throws IOException {
     Files.writeString(host.container.resolvConf(), "nameserver 10.0.0.10\n");
     mode(host.container.resolvConf(), "rw-r-----");
@@ -193,7 +193,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("A68 a resolv.conf of the container that is missing fails its phase")
+  @DisplayName("a resolv.conf of the container that is missing fails its phase")
   void noResolvConf() {
     Ran ran = host.set("COPY_RESOLV", "true").run("apply");
 
@@ -201,7 +201,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("A69 COPY_RESOLV=false leaves the host's file alone")
+  @DisplayName("COPY_RESOLV=false leaves the host's file alone")
   void resolvConfLeftAlone() throws IOException {
     Files.writeString(host.container.resolvConf(), "new");
     host.write("/etc/resolv.conf", "old");
@@ -212,7 +212,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("A70 U20 node metadata is read through the kubelet's links")
+  @DisplayName("node metadata is read through the kubelet's links")
   void nodeMetadata() throws IOException {
     String metadata = TestHost.COPY + "/node-metadata/";
     host.write(metadata + "..2026/labels.json", "{\"kubernetes.io/hostname\":\"gpu1\"}");
@@ -227,13 +227,13 @@ class HostPreparationTest {
 
   static Stream<Arguments> links() {
     return Stream.of(
-        arguments("A99 plain", "/etc/x", "/etc/x"),
-        arguments("A99 .. at the top stays", "/../../etc", "/etc"),
-        arguments("A99 an absolute link begins at ROOT", "/abs/x", "/etc/x"),
-        arguments("A99 a relative link", "/etc/rel/x", "/usr/x"),
-        arguments("A99 a link that climbs out ends at ROOT", "/out/x", "/x"),
-        arguments("A99 .. after a link goes up from its target", "/deep/../x", "/usr/x"),
-        arguments("A99 what is not there is taken as written", "/no/such/x", "/no/such/x"));
+        arguments("plain", "/etc/x", "/etc/x"),
+        arguments(".. at the top stays", "/../../etc", "/etc"),
+        arguments("an absolute link begins at ROOT", "/abs/x", "/etc/x"),
+        arguments("a relative link", "/etc/rel/x", "/usr/x"),
+        arguments("a link that climbs out ends at ROOT", "/out/x", "/x"),
+        arguments(".. after a link goes up from its target", "/deep/../x", "/usr/x"),
+        arguments("what is not there is taken as written", "/no/such/x", "/no/such/x"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -251,7 +251,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("A99 a circle of links is an error, not an endless walk")
+  @DisplayName("a circle of links is an error, not an endless walk")
   void circle() throws IOException {
     Files.createSymbolicLink(host.path("/one"), Path.of("/two"));
     Files.createSymbolicLink(host.path("/two"), Path.of("one"));

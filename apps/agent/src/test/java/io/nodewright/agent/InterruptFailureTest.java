@@ -26,7 +26,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("A82 the second command fails: exit 1, marker 0 only; mended, it resumes at 1")
+  @DisplayName("the second command fails: exit 1, marker 0 only; mended, it resumes at 1")
   void failsThenResumes() throws IOException {
     host.hostProgram("systemctl", "[[ $1 != restart || -e " + host.path("/mended") + " ]]");
 
@@ -45,7 +45,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("B50 systemctl is not on the host, though in the container")
+  @DisplayName("systemctl is not on the host, though in the container")
   void notOnTheHost() throws IOException {
     Files.delete(host.path("/usr/bin/systemctl"));
 
@@ -64,7 +64,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("B51 the unit does not exist: named in the one ERROR line and the termination log")
+  @DisplayName("the unit does not exist: named in the one ERROR line and the termination log")
   void noSuchUnit() throws IOException {
     host.hostProgram(
         "systemctl", "[[ $2 != ghost ]] || { echo \"Unit $2.service not found.\" >&2; exit 5; }");
@@ -91,7 +91,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("B37 a command that is no program")
+  @DisplayName("a command that is no program")
   void noProgram() throws IOException {
     Files.writeString(host.path("/usr/bin/systemctl"), "text\n");
 
@@ -107,7 +107,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("A94 B57 the log cannot be created: no command runs")
+  @DisplayName("the log cannot be created: no command runs")
   void noLog() throws IOException {
     host.write("/var/log", "a file");
 
@@ -123,7 +123,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("A99 B54 a marker reached through a link: refused, nothing runs")
+  @DisplayName("a marker reached through a link: refused, nothing runs")
   void linkedMarker() throws IOException {
     host.write("/elsewhere", "");
     Files.createDirectories(host.path(InterruptTest.MARKERS));
@@ -138,7 +138,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("A95 U11 a stop signal while command 1 of 3 runs: it is marked, no later one starts")
+  @DisplayName("a stop signal while command 1 of 3 runs: it is marked, no later one starts")
   void stopped() throws IOException {
     ByteArrayOutputStream stdout =
         new ByteArrayOutputStream() {

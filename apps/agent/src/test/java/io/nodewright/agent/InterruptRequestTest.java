@@ -27,27 +27,27 @@ class InterruptRequestTest {
 
   static Stream<Arguments> refused() {
     return Stream.of(
-        arguments("A94 B46 not base64", "@@", MALFORMED),
-        json("A94 B46 not JSON", "x", MALFORMED),
-        json("A94 B46 an array", "[]", MALFORMED),
-        json("A94 B46 no type", "{}", MALFORMED),
-        json("A94 B46 type null", "{\"type\":null}", MALFORMED),
-        json("A94 B46 type a number", "{\"type\":5}", MALFORMED),
-        json("A94 B47 empty type", "{\"type\":\"\"}", "unknown interrupt type \"\" (known: "),
+        arguments("not base64", "@@", MALFORMED),
+        json("not JSON", "x", MALFORMED),
+        json("an array", "[]", MALFORMED),
+        json("no type", "{}", MALFORMED),
+        json("type null", "{\"type\":null}", MALFORMED),
+        json("type a number", "{\"type\":5}", MALFORMED),
+        json("empty type", "{\"type\":\"\"}", "unknown interrupt type \"\" (known: "),
         json(
-            "A94 B47 the resource's word",
+            "the resource's word",
             "{\"type\":\"reboot\"}",
             "unknown interrupt type \"reboot\" (known: node_restart, service_restart,"
                 + " restart_all_services, no_op, script_interrupt)"),
-        service("A94 B48 a text", "\"containerd\"", MALFORMED),
-        service("A94 B48 a number", "[1]", MALFORMED),
-        service("A94 B49 an option", "[\"--help\"]", "name \"--help\" is not allowed"),
-        service("A94 B49 empty", "[\"\"]", "interrupt service name \"\" is not allowed"),
-        service("A94 B49 a path", "[\"a/b\"]", "name \"a/b\" is not allowed"),
-        service("A94 B49 a blank", "[\"a b\"]", "name \"a b\" is not allowed"),
-        service("A94 B49 a no-break space", "[\"a\\u00a0b\"]", "is not allowed"),
-        service("A94 B49 a control character of C1", "[\"a\\u0085b\"]", "is not allowed"),
-        service("A94 B49 a line end", "[\"ok\", \"a\\n\"]", "is not allowed"));
+        service("a text", "\"containerd\"", MALFORMED),
+        service("a number", "[1]", MALFORMED),
+        service("an option", "[\"--help\"]", "name \"--help\" is not allowed"),
+        service("empty", "[\"\"]", "interrupt service name \"\" is not allowed"),
+        service("a path", "[\"a/b\"]", "name \"a/b\" is not allowed"),
+        service("a blank", "[\"a b\"]", "name \"a b\" is not allowed"),
+        service("a no-break space", "[\"a\\u00a0b\"]", "is not allowed"),
+        service("a control character of C1", "[\"a\\u0085b\"]", "is not allowed"),
+        service("a line end", "[\"ok\", \"a\\n\"]", "is not allowed"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -68,24 +68,24 @@ class InterruptRequestTest {
   static Stream<Arguments> read() {
     return Stream.of(
         arguments(
-            "A77 node_restart",
+            "node_restart",
             "eyJ0eXBlIjoibm9kZV9yZXN0YXJ0In0=",
             new InterruptRequest.NodeRestart()),
         arguments(
-            "A77 service_restart",
+            "service_restart",
             "eyJ0eXBlIjoic2VydmljZV9yZXN0YXJ0Iiwic2VydmljZXMiOlsiY29udGFpbmVyZCIsImt1YmVsZXQiXX0=",
             new InterruptRequest.ServiceRestart(List.of("containerd", "kubelet"))),
         arguments(
-            "A77 restart_all_services",
+            "restart_all_services",
             "eyJ0eXBlIjoicmVzdGFydF9hbGxfc2VydmljZXMifQ==",
             new InterruptRequest.RestartAllServices()),
-        arguments("A77 no_op", "eyJ0eXBlIjoibm9fb3AifQ==", new InterruptRequest.NoOp()),
+        arguments("no_op", "eyJ0eXBlIjoibm9fb3AifQ==", new InterruptRequest.NoOp()),
         arguments(
-            "A77 script_interrupt",
+            "script_interrupt",
             base64("{\"type\":\"script_interrupt\",\"other\":1}"),
             new InterruptRequest.ScriptInterrupt()),
         arguments(
-            "A77 services null",
+            "services null",
             base64("{\"type\":\"service_restart\",\"services\":null}"),
             new InterruptRequest.ServiceRestart(List.of())));
   }

@@ -92,7 +92,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("A77 a command runs in COPY, with the container's environment and no step's")
+  @DisplayName("a command runs in COPY, with the container's environment and no step's")
   void surroundings() throws IOException {
     host.set("X", "of the container").set("JAVA_TOOL_OPTIONS", "-Dx=1");
     host.hostProgram(
@@ -104,7 +104,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("A77 a name on PATH that is a link, no program or a directory")
+  @DisplayName("a name on PATH that is a link, no program or a directory")
   void lookUp() throws IOException {
     Files.createDirectories(host.path("/usr/local/bin/systemctl"));
     host.write("/bin/systemctl", "no program: the execute bit is missing");
@@ -119,7 +119,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("A78 two services: daemon-reload and each restart has a marker with its time")
+  @DisplayName("two services: daemon-reload and each restart has a marker with its time")
   void markerContent() throws IOException {
     host.interrupt(AND_B);
 
@@ -133,7 +133,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("A79 markers 0 and 1 exist: only command 2 runs")
+  @DisplayName("markers 0 and 1 exist: only command 2 runs")
   void goesOn() throws IOException {
     host.write(MARKERS + "/service_restart_0.complete", "2026-01-01 00:00:00\n");
     host.write(MARKERS + "/service_restart_1.complete", "");
@@ -142,7 +142,7 @@ class InterruptTest {
     assertEquals(List.of("systemctl restart b.service"), host.calls());
   }
 
-  @ParameterizedTest(name = "A80 {0}, a second time: nothing runs, exit 0, no log")
+  @ParameterizedTest(name = "{0}, a second time: nothing runs, exit 0, no log")
   @MethodSource("done")
   void doneBefore(String type, String json) throws IOException {
     host.interrupt(json);
@@ -167,7 +167,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("A81 U5 a command's marker is absent until it succeeded")
+  @DisplayName("a command's marker is absent until it succeeded")
   void markerAfterSuccess() throws IOException {
     host.hostProgram(
         "systemctl", "ls " + host.path(MARKERS) + " >> " + host.path("/seen") + " 2>&1; true");
@@ -185,7 +185,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("A83 a new generation in the resource id runs again, old markers stay")
+  @DisplayName("a new generation in the resource id runs again, old markers stay")
   void newGeneration() throws IOException {
     host.interrupt(NO_OP);
     host.interrupt(AND_B);
@@ -198,7 +198,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("A84 U6 with logs switched off there is no log, not even a directory")
+  @DisplayName("with logs switched off there is no log, not even a directory")
   void logsOff() throws IOException {
     host.set("SKYHOOK_AGENT_WRITE_LOGS", "false");
 
@@ -207,7 +207,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("A84 one log a run holds the output of all its commands; the newest five stay")
+  @DisplayName("one log a run holds the output of all its commands; the newest five stay")
   void log() throws IOException {
     for (int generation = 1; generation <= 6; generation++) {
       host.set("SKYHOOK_RESOURCE_ID", "demo-u-" + generation + "_tuning_1.1.6");
@@ -227,7 +227,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("A85 A62 U16 config.json broken, or COPY absent: created empty, the interrupt works")
+  @DisplayName("config.json broken, or COPY absent: created empty, the interrupt works")
   void needsNoPackage() throws IOException {
     host.config("{");
     assertEquals(0, host.interrupt(AND_B).exit());
@@ -241,7 +241,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("A64 root_dir is not laid over the host by an interrupt")
+  @DisplayName("root_dir is not laid over the host by an interrupt")
   void noOverlay() throws IOException {
     host.write(TestHost.COPY + "/root_dir/etc/x", "");
 

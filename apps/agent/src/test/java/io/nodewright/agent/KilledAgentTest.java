@@ -38,14 +38,14 @@ class KilledAgentTest {
   @TempDir Path directory;
 
   @Test
-  @DisplayName("A100 A28 killed eight times at random moments: the end of a clean run")
+  @DisplayName("killed eight times at random moments: the end of a clean run")
   void killed() throws IOException, InterruptedException {
     killed(8, new Random(1));
   }
 
   @Tag("slow")
   @Test
-  @DisplayName("A100 A28 killed 200 times at random moments: the end of a clean run")
+  @DisplayName("killed 200 times at random moments: the end of a clean run")
   void killedTwoHundredTimes() throws IOException, InterruptedException {
     killed(200, new Random(2));
   }

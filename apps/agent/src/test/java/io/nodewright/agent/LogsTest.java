@@ -39,7 +39,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("A47 stdout and stderr stay apart; the log holds both, byte for byte")
+  @DisplayName("stdout and stderr stay apart; the log holds both, byte for byte")
   void twoStreams() throws IOException {
     host.script("a.sh", "printf 'a\\n'; printf 'b\\r\\377' >&2");
 
@@ -54,7 +54,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("A47 a megabyte on each stream comes through whole")
+  @DisplayName("a megabyte on each stream comes through whole")
   void muchOutput() throws IOException {
     host.script("a.sh", "head -c 1000000 /dev/zero & head -c 1000000 /dev/zero >&2; wait");
 
@@ -68,7 +68,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("A48 a step's log lies in the step's directory under its name and the time")
+  @DisplayName("a step's log lies in the step's directory under its name and the time")
   void nameOfLog() throws IOException {
     host.script("scripts/x.sh", "true");
     host.config(aPackage().steps("apply", aStep("scripts/x.sh")).steps("apply-check", aCheck()));
@@ -81,7 +81,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("A48 logs of the same instant are numbered, past numbers that were deleted")
+  @DisplayName("logs of the same instant are numbered, past numbers that were deleted")
   void sameInstant() throws IOException {
     InstantSource stopped = InstantSource.fixed(Instant.parse("2026-06-30T19:34:56.000000007Z"));
     Agent agent = new Agent(host.container, stopped, host.stop);
@@ -102,7 +102,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("A49 of seven runs, failing or not, the five newest logs are left")
+  @DisplayName("of seven runs, failing or not, the five newest logs are left")
   void fiveLogs() throws IOException {
     host.script("a.sh", "echo run $RUN; exit $((RUN % 2))");
 
@@ -118,7 +118,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("A50 U6 old logs count and go with their .err files; foreign names stay")
+  @DisplayName("old logs count and go with their .err files; foreign names stay")
   void olderLogs() throws IOException {
     List<String> kept =
         List.of(
@@ -156,7 +156,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("A51 without logs the log directory is not even made")
+  @DisplayName("without logs the log directory is not even made")
   void noLogs() throws IOException {
     assertEquals(0, host.set("SKYHOOK_AGENT_WRITE_LOGS", "false").run("apply").exit());
 
@@ -164,7 +164,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("B57 a log that cannot be made: the step is not run")
+  @DisplayName("a log that cannot be made: the step is not run")
   void logCannotBeMade() throws IOException {
     host.write(TestHost.LOGS, "a file in the directory's place");
 
@@ -179,7 +179,7 @@ class LogsTest {
 
   @Test
   @DisplayName(
-      "A33 U11 log clean-up fails after success: the marker is there, the second run skips")
+      "log clean-up fails after success: the marker is there, the second run skips")
   void cleanUpFails() throws IOException {
     // The step turns the log directory into a link, through which nothing is removed.
     host.script(

@@ -39,39 +39,39 @@ class ManifestTest {
 
   static Stream<Arguments> refusedTexts() {
     return Stream.of(
-        arguments("B15 empty file", "", "config.json: not JSON: line 1, column 1"),
-        arguments("B15 broken off", "{", "config.json: not JSON: line 1, column 2"),
-        arguments("B15 comment", "{\n // no\n}", "config.json: not JSON: line 2, column"),
-        arguments("B15 byte order mark", "\uFEFF{}", "not JSON: line 1, column 1: begins with"),
-        arguments("B15 trailing text", "{} x", "config.json: not JSON: line 1, column"),
-        arguments("B15 a second value", "{}{}", "config.json: not JSON: line 1, column"),
-        arguments("B16 an array", "[]", FIT + "object expected"),
-        arguments("B16 null", "null", FIT + "object expected"),
-        arguments("B58 over 1 MiB", " ".repeat(1 << 20) + "{}", "config.json: too large"),
+        arguments("empty file", "", "config.json: not JSON: line 1, column 1"),
+        arguments("broken off", "{", "config.json: not JSON: line 1, column 2"),
+        arguments("comment", "{\n // no\n}", "config.json: not JSON: line 2, column"),
+        arguments("byte order mark", "\uFEFF{}", "not JSON: line 1, column 1: begins with"),
+        arguments("trailing text", "{} x", "config.json: not JSON: line 1, column"),
+        arguments("a second value", "{}{}", "config.json: not JSON: line 1, column"),
+        arguments("an array", "[]", FIT + "object expected"),
+        arguments("null", "null", FIT + "object expected"),
+        arguments("over 1 MiB", " ".repeat(1 << 20) + "{}", "config.json: too large"),
         arguments(
-            "B58 65 levels", "[".repeat(65) + "]".repeat(65), "config.json: nested too deeply"));
+            "65 levels", "[".repeat(65) + "]".repeat(65), "config.json: nested too deeply"));
   }
 
   static Stream<Arguments> refusedDocuments() {
     return Stream.of(
         top(
-            "B17 no schema_version",
+            "no schema_version",
             anApplyPackage().without("schema_version"),
             "config.json: schema_version is missing"),
         top(
-            "B18 a number",
+            "a number",
             anApplyPackage().with("schema_version", "1"),
             "config.json: schema_version: text expected"),
         top(
-            "B18 v2",
+            "v2",
             anApplyPackage().with("schema_version", "\"v2\""),
             "config.json: unknown schema version \"v2\" (known: v1)"),
         top(
-            "A25 U21 schema_version v2",
+            "schema_version v2",
             anApplyPackage().with("schema_version", "\"v2\""),
             "unknown schema version \"v2\" (known: v1)"),
         top(
-            "B18 latest",
+            "latest",
             anApplyPackage().with("schema_version", "\"latest\""),
             "unknown schema version \"latest\" (known: v1)"),
         top(
@@ -83,39 +83,39 @@ class ManifestTest {
         missing("expected_config_files"),
         missing("modes"),
         top(
-            "B21 empty name",
+            "empty name",
             anApplyPackage().with("package_name", "\"\""),
             "package_name \"\" is not a single path component"),
         top(
-            "B21 name of two components",
+            "name of two components",
             anApplyPackage().with("package_name", "\"a/b\""),
             "package_name \"a/b\" is not a single path component"),
         top(
-            "B21 name that climbs",
+            "name that climbs",
             anApplyPackage().with("package_name", "\"..\""),
             "package_name \"..\" is not a single path component"),
-        top("B27 no modes", aPackage(), "config.json: modes: no mode has a step"),
+        top("no modes", aPackage(), "config.json: modes: no mode has a step"),
         top(
-            "B27 only empty arrays",
+            "only empty arrays",
             aPackage().with("modes", "{\"apply\": []}"),
             "no mode has a step"),
         top(
-            "B28 only check modes",
+            "only check modes",
             aPackage().steps("post-interrupt-check", aCheck()),
             "only check modes have steps; one of apply, config, post-interrupt, uninstall,"
                 + " upgrade is needed"),
-        top("B30 aply", aPackage().steps("aply", aStep("a.sh")), "/modes: unknown mode \"aply\""),
-        top("B30 Apply", aPackage().steps("Apply", aStep("a.sh")), "unknown mode \"Apply\""),
+        top("aply", aPackage().steps("aply", aStep("a.sh")), "/modes: unknown mode \"aply\""),
+        top("Apply", aPackage().steps("Apply", aStep("a.sh")), "unknown mode \"Apply\""),
         top(
-            "B30 interrupt-check",
+            "interrupt-check",
             anApplyPackage().steps("interrupt-check", aCheck()),
             "unknown mode \"interrupt-check\""),
         top(
-            "B31 upgrade step in config",
+            "upgrade step in config",
             aPackage().steps("config", aStep("a.sh").upgradeStep()).steps("config-check", aCheck()),
             "/modes/config/0: upgrade_step is allowed in upgrade and upgrade-check only"),
         top(
-            "B32 upgrade step with arguments",
+            "upgrade step with arguments",
             aPackage()
                 .steps("upgrade", aStep("a.sh").upgradeStep().arguments("x"))
                 .steps("upgrade-check", aCheck()),
@@ -156,57 +156,57 @@ class ManifestTest {
   static Stream<Arguments> refusedSteps() {
     String codes = FIT + "/modes/apply/0/returncodes";
     return Stream.of(
-        step("B23 no code", aStep("a.sh").codes(""), codes + ": at least one"),
-        step("B23 a text", aStep("a.sh").codes("\"0\""), codes + "/0: integer expected"),
-        step("B23 a fraction", aStep("a.sh").codes("0.5"), codes + "/0: integer expected"),
-        step("B23 no array", aStep("a.sh").with("returncodes", "0"), codes + ": array expected"),
+        step("no code", aStep("a.sh").codes(""), codes + ": at least one"),
+        step("a text", aStep("a.sh").codes("\"0\""), codes + "/0: integer expected"),
+        step("a fraction", aStep("a.sh").codes("0.5"), codes + "/0: integer expected"),
+        step("no array", aStep("a.sh").with("returncodes", "0"), codes + ": array expected"),
         step(
-            "B25 arguments no array",
+            "arguments no array",
             aStep("a.sh").with("arguments", "\"x\""),
             FIT + "/modes/apply/0/arguments: array expected"),
         step(
-            "B25 arguments of numbers",
+            "arguments of numbers",
             aStep("a.sh").with("arguments", "[1]"),
             FIT + "/modes/apply/0/arguments/0: text expected"),
         step(
-            "B25 env of numbers",
+            "env of numbers",
             aStep("a.sh").with("env", "{\"A\": 1}"),
             FIT + "/modes/apply/0/env/A: text expected"),
         step(
-            "B25 env null",
+            "env null",
             aStep("a.sh").with("env", "null"),
             FIT + "/modes/apply/0/env: object expected"),
         step(
-            "A19 B25 env of a name that sets another variable",
+            "env of a name that sets another variable",
             aStep("a.sh").with("env", "{\"STEP_ROOT=/x:\": \"y\"}"),
             FIT + "/modes/apply/0/env: \"STEP_ROOT=/x:\" is not a valid variable name"),
         step(
-            "B25 on_host a text",
+            "on_host a text",
             aStep("a.sh").with("on_host", "\"true\""),
             FIT + "/modes/apply/0/on_host: boolean expected"),
         step(
-            "B26 name with a blank",
+            "name with a blank",
             aStep("a.sh").with("name", "\"a b\""),
             "/modes/apply/0/name: \"a b\" does not match ^[a-zA-Z0-9_\\-.]+$"),
         step(
-            "B26 empty name",
+            "empty name",
             aStep("a.sh").with("name", "\"\""),
             "/modes/apply/0/name: \"\" does not match"),
         step(
-            "B26 name with a slash",
+            "name with a slash",
             aStep("a.sh").with("name", "\"a/b\""),
             "/modes/apply/0/name: \"a/b\" does not match"),
         step(
-            "B33 path climbs",
+            "path climbs",
             aStep("../x"),
             "config.json: step path \"../x\" leads out of skyhook_dir"),
         step(
-            "B33 path is absolute",
+            "path is absolute",
             aStep("/bin/sh"),
             "step path \"/bin/sh\" leads out of skyhook_dir"),
-        step("B33 path is empty", aStep(""), "step path \"\" leads out of skyhook_dir"),
+        step("path is empty", aStep(""), "step path \"\" leads out of skyhook_dir"),
         step(
-            "B33 path goes down and climbs",
+            "path goes down and climbs",
             aStep("a/../../x"),
             "step path \"a/../../x\" leads out of skyhook_dir"));
   }
@@ -226,7 +226,7 @@ class ManifestTest {
   }
 
   static Stream<Arguments> refused() {
-    return allRefused("A27 A98 U8");
+    return allRefused("U8");
   }
 
   @ParameterizedTest(name = "{0}")
@@ -246,7 +246,7 @@ class ManifestTest {
   }
 
   @Test
-  @DisplayName("A27 A98 B14 config.json absent, then a directory")
+  @DisplayName("config.json absent, then a directory")
   void cannotBeRead() throws IOException {
     assertRefused(host.run("apply"), "config.json: cannot be read: no such file");
 
@@ -255,7 +255,7 @@ class ManifestTest {
   }
 
   @Test
-  @DisplayName("A27 A98 B15 not UTF-8")
+  @DisplayName("not UTF-8")
   void notUtf8() throws IOException {
     Files.write(
         host.path(TestHost.COPY + "/config.json"),
@@ -265,7 +265,7 @@ class ManifestTest {
   }
 
   @Test
-  @DisplayName("A27 A98 B34 missing step files are listed, sorted, in every mode")
+  @DisplayName("missing step files are listed, sorted, in every mode")
   void missingStepFiles() throws IOException {
     host.config(
         anApplyPackage()
@@ -278,7 +278,7 @@ class ManifestTest {
   }
 
   @Test
-  @DisplayName("A26 several schema errors are all reported with their pointers")
+  @DisplayName("several schema errors are all reported with their pointers")
   void allErrors() throws IOException {
     host.config(
         anApplyPackage()

@@ -20,7 +20,7 @@ class MarkerNamesTest {
   static Stream<Arguments> table8_2() {
     return Stream.of(
         arguments(
-            "A28 path with directory",
+            "path with directory",
             "scripts/apply.sh",
             List.of("--mode", "fast"),
             List.of(0L, 2L),
@@ -29,7 +29,7 @@ class MarkerNamesTest {
             "scripts/apply.sh_WyctLW1vZGUnLCAnZmFzdCddX1swLCAyXQ==",
             "f3f526b85e0a962f2b4b68089385cd5b4829c09a436112f6586ff5f288e4ecf4"),
         arguments(
-            "A28 no arguments",
+            "no arguments",
             "apply.sh",
             List.of(),
             List.of(0L),
@@ -38,7 +38,7 @@ class MarkerNamesTest {
             "apply.sh_W11fWzBd",
             "ed1503e591411906bc39ca63388f25b59c5b2c115e9a20beb654aeaaec2b5da7"),
         arguments(
-            "A28 one argument",
+            "one argument",
             "shellscript_run.sh",
             List.of("apply"),
             List.of(0L),
@@ -47,7 +47,7 @@ class MarkerNamesTest {
             "shellscript_run.sh_WydhcHBseSddX1swXQ==",
             "508f1ee1a73a1d00994787e758801ef7e517c8f77d16847329ffa471d3c45d51"),
         arguments(
-            "A28 signs to escape, env, in the container",
+            "signs to escape, env, in the container",
             "a.sh",
             List.of("x<y&z", "it's"),
             List.of(0L),
@@ -56,7 +56,7 @@ class MarkerNamesTest {
             "a.sh_Wyd4PHkmeicsICJpdCdzIl1fWzBd",
             "0b2108a8822364ca1db2ae53a2c3c973ac52a23598d4d7af37225b1997667f0f"),
         arguments(
-            "A28 base64 with a slash",
+            "base64 with a slash",
             "a.sh",
             List.of("?x"),
             List.of(0L),
@@ -89,15 +89,15 @@ class MarkerNamesTest {
 
   static Stream<Arguments> literals() {
     return Stream.of(
-        arguments("A28 plain", "plain", "['plain']"),
-        arguments("A28 single quote", "it's", "[\"it's\"]"),
-        arguments("A28 both quotes", "'\"", "['\\'\"']"),
-        arguments("A28 double quote", "\"", "['\"']"),
-        arguments("A28 backslash and line end", "\\\n\r\t", "['\\\\\\n\\r\\t']"),
-        arguments("A28 control", "\u0001\u007f\u0085", "['\\x01\\x7f\\x85']"),
-        arguments("A28 no-break space and zero width", "\u00a0\u200b", "['\\xa0\\u200b']"),
-        arguments("A28 beyond 16 bits", "\udb40\udc01", "['\\U000e0001']"),
-        arguments("A28 printable", "é 日 😀", "['é 日 😀']"));
+        arguments("plain", "plain", "['plain']"),
+        arguments("single quote", "it's", "[\"it's\"]"),
+        arguments("both quotes", "'\"", "['\\'\"']"),
+        arguments("double quote", "\"", "['\"']"),
+        arguments("backslash and line end", "\\\n\r\t", "['\\\\\\n\\r\\t']"),
+        arguments("control", "\u0001\u007f\u0085", "['\\x01\\x7f\\x85']"),
+        arguments("no-break space and zero width", "\u00a0\u200b", "['\\xa0\\u200b']"),
+        arguments("beyond 16 bits", "\udb40\udc01", "['\\U000e0001']"),
+        arguments("printable", "é 日 😀", "['é 日 😀']"));
   }
 
   @ParameterizedTest(name = "{0}")

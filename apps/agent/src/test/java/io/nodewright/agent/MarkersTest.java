@@ -56,7 +56,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("A28 success writes both markers, 0600, with content as specified")
+  @DisplayName("success writes both markers, 0600, with content as specified")
   void bothMarkers() throws IOException {
     assertTrue(runs("apply"));
 
@@ -84,7 +84,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("A28 A100 a run killed between its two markers: the next one completes the pair")
+  @DisplayName("a run killed between its two markers: the next one completes the pair")
   void completesThePair() throws IOException {
     assertTrue(runs("apply"));
     List<String> both = host.names(TestHost.FLAGS);
@@ -103,8 +103,8 @@ class MarkersTest {
 
   static Stream<Arguments> olderMarkers() {
     return Stream.of(
-        arguments("A29 legacy marker of 6.x", "a.sh_W11fWzBd"),
-        arguments("A29 fingerprint marker of 7.x", fingerprintFile()));
+        arguments("legacy marker of 6.x", "a.sh_W11fWzBd"),
+        arguments("fingerprint marker of 7.x", fingerprintFile()));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -121,7 +121,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("A30 U10 a legacy name with a slash is a nested marker and is found again")
+  @DisplayName("a legacy name with a slash is a nested marker and is found again")
   void nestedMarker() throws IOException {
     configure(aStep("a.sh").arguments("?x"));
 
@@ -131,7 +131,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("A31 U10 an argument of 300 characters leaves the fingerprint marker only")
+  @DisplayName("an argument of 300 characters leaves the fingerprint marker only")
   void longArgument() throws IOException {
     configure(aStep("a.sh").arguments("x".repeat(300)));
 
@@ -143,7 +143,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("A32 U15 a step whose env changed at the same version runs again")
+  @DisplayName("a step whose env changed at the same version runs again")
   void changedEnv() throws IOException {
     assertTrue(runs("apply"));
 
@@ -154,7 +154,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("A34 U17 two keys of one package both run, and each takes away only its own markers")
+  @DisplayName("two keys of one package both run, and each takes away only its own markers")
   void twoKeys() throws IOException {
     host.config(
         anApplyPackage().steps("config", aStep("only_first.sh")).steps("config-check", aCheck()));
@@ -176,7 +176,7 @@ class MarkersTest {
 
   /// A marker that came back with a host that went down hard would skip the step of a new install.
   @Test
-  @DisplayName("A73 markers that were removed are gone from the disk too")
+  @DisplayName("markers that were removed are gone from the disk too")
   void removalIsFlushed() throws IOException {
     assertTrue(runs("apply"));
     Path flushes = directory.resolve("flushes.jfr");
@@ -254,12 +254,12 @@ class MarkersTest {
 
   static Stream<Arguments> links() {
     return Stream.of(
-        arguments("A99 flags is a link", TestHost.STATE + "/flags", "apply"),
-        arguments("B54 a marker is a link", LEGACY, "apply"),
-        arguments("B54 history is a link", TestHost.STATE + "/history", "apply-check"),
+        arguments("flags is a link", TestHost.STATE + "/flags", "apply"),
+        arguments("a marker is a link", LEGACY, "apply"),
+        arguments("history is a link", TestHost.STATE + "/history", "apply-check"),
         arguments(
-            "A99 the ledger is a link", TestHost.STATE + "/history/tuning.json", "apply-check"),
-        arguments("A99 a log directory is a link", TestHost.LOGS + "/tuning", "apply"));
+            "the ledger is a link", TestHost.STATE + "/history/tuning.json", "apply-check"),
+        arguments("a log directory is a link", TestHost.LOGS + "/tuning", "apply"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -280,7 +280,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("A99 a link above the state is followed as the host would, inside ROOT")
+  @DisplayName("a link above the state is followed as the host would, inside ROOT")
   void linkAboveState() throws IOException {
     Files.move(host.path("/var"), host.path("/data"));
     Files.createSymbolicLink(host.path("/var"), Path.of("/data"));
@@ -291,7 +291,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("B55 a directory in a marker's place")
+  @DisplayName("a directory in a marker's place")
   void markerIsDirectory() throws IOException {
     Files.createDirectories(host.path(LEGACY));
 
@@ -305,7 +305,7 @@ class MarkersTest {
 
   @Test
   @DisplayName(
-      "B56 a step that is done but cannot be recorded fails the run and leaves no half marker")
+      "a step that is done but cannot be recorded fails the run and leaves no half marker")
   void cannotBeRecorded() throws IOException {
     // The step itself takes the fingerprint marker's place, after the agent looked for it.
     String flag = "$SKYHOOK_DIR/../flags/tuning/1.1.6";

@@ -46,7 +46,7 @@ class OddFilesTest {
 
   @Test
   @Timeout(value = 30, unit = TimeUnit.SECONDS, threadMode = ThreadMode.SEPARATE_THREAD)
-  @DisplayName("B14 config.json a fifo that nobody writes to: refused, not waited for")
+  @DisplayName("config.json a fifo that nobody writes to: refused, not waited for")
   void configIsFifo() throws IOException, InterruptedException {
     Path config = host.path(CONFIG);
     Files.delete(config);
@@ -59,7 +59,7 @@ class OddFilesTest {
   }
 
   @Test
-  @DisplayName("B58 config.json of 4 GiB: too large, not a matter of memory")
+  @DisplayName("config.json of 4 GiB: too large, not a matter of memory")
   void configIsHuge() throws IOException {
     huge(CONFIG);
 
@@ -69,7 +69,7 @@ class OddFilesTest {
   }
 
   @Test
-  @DisplayName("B53 a ledger of 4 GiB is damaged: moved aside, and the run goes on")
+  @DisplayName("a ledger of 4 GiB is damaged: moved aside, and the run goes on")
   void ledgerIsHuge() throws IOException {
     huge(LEDGER);
 
@@ -81,7 +81,7 @@ class OddFilesTest {
   }
 
   @Test
-  @DisplayName("A28 A29 B33 a path that leads up but stays inside is run, marked and skipped")
+  @DisplayName("a path that leads up but stays inside is run, marked and skipped")
   void pathLeadsUpInside() throws IOException {
     Files.createDirectories(host.step("sub"));
     host.config(aPackage().steps("apply", aStep("sub/../a.sh")).steps("apply-check", aCheck()));

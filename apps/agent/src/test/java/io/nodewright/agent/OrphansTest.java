@@ -19,7 +19,7 @@ class OrphansTest {
       List.of("unshare", "--pid", "--fork", "--mount-proc");
 
   @Test
-  @DisplayName("A46 what a step left behind is reaped when it ends: no zombie to wait for")
+  @DisplayName("what a step left behind is reaped when it ends: no zombie to wait for")
   void reapsOrphans(@TempDir Path directory) throws IOException, InterruptedException {
     Assumptions.assumeTrue(
         Capabilities.mayChangeRoot(), "needs namespaces of its own: run the tests as root");

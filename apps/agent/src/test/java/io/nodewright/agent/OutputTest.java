@@ -56,7 +56,7 @@ class OutputTest {
 
   @Test
   @Timeout(value = 60, unit = TimeUnit.SECONDS)
-  @DisplayName("A47 output comes as it is written, also half a line")
+  @DisplayName("output comes as it is written, also half a line")
   void asItComes() throws IOException {
     host.script("a.sh", "printf 'half a '; read -r _ < " + gate() + "; echo line");
     ByteArrayOutputStream stdout =
@@ -77,7 +77,7 @@ class OutputTest {
   }
 
   @Test
-  @DisplayName("A47 output that is no text stays as it is, on stdout and in the log")
+  @DisplayName("output that is no text stays as it is, on stdout and in the log")
   void binary() throws IOException {
     byte[] bytes = new byte[4096];
     for (int i = 0; i < bytes.length; i++) {
@@ -97,14 +97,14 @@ class OutputTest {
   }
 
   @Test
-  @DisplayName("A47 32 MiB without a line end are passed on in bounded memory")
+  @DisplayName("32 MiB without a line end are passed on in bounded memory")
   void muchOutput() throws IOException, InterruptedException {
     passesOn(32 * MIB);
   }
 
   @Tag("slow")
   @Test
-  @DisplayName("A47 1 GiB without a line end is passed on in bounded memory")
+  @DisplayName("1 GiB without a line end is passed on in bounded memory")
   void hugeOutput() throws IOException, InterruptedException {
     passesOn(1024 * MIB);
   }
@@ -128,7 +128,7 @@ class OutputTest {
   }
 
   @Test
-  @DisplayName("A46 every step is reaped: no dead child is left, whatever became of it")
+  @DisplayName("every step is reaped: no dead child is left, whatever became of it")
   void reaped() throws IOException {
     host.set("OVERLAY_ALWAYS_RUN_STEP", "true");
     for (String end : List.of("true", "exit 3", "kill -KILL $$", "(exit 0 &) ; exit 0")) {

@@ -49,7 +49,7 @@ class OverlayTest {
   }
 
   @Test
-  @DisplayName("A63 U7 root_dir replaces files with their modes and leaves directories their own")
+  @DisplayName("root_dir replaces files with their modes and leaves directories their own")
   void overlay() throws IOException {
     host.write("/etc/x", "old");
     host.write("/etc/y", "untouched");
@@ -74,7 +74,7 @@ class OverlayTest {
   }
 
   @Test
-  @DisplayName("A63 a killed run leaves no directory with other bits, nor an unfinished one")
+  @DisplayName("a killed run leaves no directory with other bits, nor an unfinished one")
   void newDirectories() throws IOException {
     host.write(ROOT_DIR + "/opt/tool/t", "tool");
     mode(host.path(ROOT_DIR + "/opt/tool"), "rwxrwx---");
@@ -96,7 +96,7 @@ class OverlayTest {
   }
 
   @Test
-  @DisplayName("A63 U7 targets are resolved as the host would, never out of ROOT")
+  @DisplayName("targets are resolved as the host would, never out of ROOT")
   void overlayThroughLinks() throws IOException {
     host.write("/usr/lib/keep", "");
     Files.createSymbolicLink(host.path("/lib"), Path.of("/usr/lib"));
@@ -116,7 +116,7 @@ class OverlayTest {
   }
 
   @Test
-  @DisplayName("A63 U7 links in root_dir are copied as what they point to")
+  @DisplayName("links in root_dir are copied as what they point to")
   void overlayOfLinks() throws IOException {
     host.write(TestHost.COPY + "/shared/f", "f");
     Files.createDirectories(host.path(ROOT_DIR + "/etc"));
@@ -131,7 +131,7 @@ class OverlayTest {
 
   @Test
   @DisplayName(
-      "A63 U7 a root_dir that cannot be copied changes nothing: cycle, dangling link, fifo, file")
+      "a root_dir that cannot be copied changes nothing: cycle, dangling link, fifo, file")
   void badOverlay() throws IOException, InterruptedException {
     host.write(ROOT_DIR + "/etc/a", "never copied");
     Path bad = host.path(ROOT_DIR + "/etc/z");
@@ -154,7 +154,7 @@ class OverlayTest {
     assertRefused(host.run("apply"), "root_dir: \"" + ROOT_DIR + "\" is not a directory");
   }
 
-  @ParameterizedTest(name = "A64 {0} copies nothing of root_dir")
+  @ParameterizedTest(name = "{0} copies nothing of root_dir")
   @ValueSource(strings = {"uninstall", "uninstall-check"})
   void noOverlay(String mode) throws IOException {
     host.write(ROOT_DIR + "/etc/x", "x");
@@ -164,7 +164,7 @@ class OverlayTest {
     assertFalse(host.exists("/etc/x"));
   }
 
-  @ParameterizedTest(name = "A64 {0} does copy root_dir")
+  @ParameterizedTest(name = "{0} does copy root_dir")
   @ValueSource(strings = {"apply-check", "config", "post-interrupt-check", "upgrade"})
   void overlayInEveryOtherMode(String mode) throws IOException {
     host.write(ROOT_DIR + "/etc/x", "x");

@@ -36,7 +36,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("A1 --version prints one line, exit 0")
+  @DisplayName("--version prints one line, exit 0")
   void version() throws IOException, InterruptedException {
     List<String> commit = List.of("-Dnodewright.commit=0a1b2c3");
     try (AgentProcess told = AgentProcess.start(List.of(), commit, Map.of(), "--version");
@@ -47,7 +47,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("A2 U8 no arguments: exit 2, usage on stderr")
+  @DisplayName("no arguments: exit 2, usage on stderr")
   void usage() throws IOException, InterruptedException {
     try (AgentProcess agent = AgentProcess.start(List.of(), List.of(), Map.of())) {
       Ran ran = agent.end();
@@ -59,7 +59,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("A22 JAVA_TOOL_OPTIONS of the image does not reach a step, the package's does")
+  @DisplayName("JAVA_TOOL_OPTIONS of the image does not reach a step, the package's does")
   void ownEnvironment() throws IOException, InterruptedException {
     host.script("a.sh", "echo \"options <$JAVA_TOOL_OPTIONS> <${NODEWRIGHT_AGENT_OWN_ENV-none}>\"");
     host.set("JAVA_TOOL_OPTIONS", "-Dx=1");
@@ -89,7 +89,7 @@ class ProgramTest {
 
   @Test
   @DisplayName(
-      "A95 U11 SIGTERM during step 1 of 2: step 1 ends and is marked, step 2 does not start")
+      "SIGTERM during step 1 of 2: step 1 ends and is marked, step 2 does not start")
   void stopDuringFirst() throws IOException, InterruptedException {
     twoSteps();
     host.config(
@@ -115,7 +115,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("A96 SIGTERM during the last step: exit by its result, history recorded")
+  @DisplayName("SIGTERM during the last step: exit by its result, history recorded")
   void stopDuringLast() throws IOException, InterruptedException {
     twoSteps();
     host.config(aPackage().steps("apply", aStep("b.sh")).steps("apply-check", aStep("a.sh")));
@@ -131,7 +131,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("A100 the disk is full while marking: exit 1, no partial file")
+  @DisplayName("the disk is full while marking: exit 1, no partial file")
   void diskFull() throws IOException, InterruptedException {
     // The start of this version is recorded while the disk still has room.
     assertEquals(0, host.run("config").exit());
@@ -157,7 +157,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("A102 an odd time zone and language change no name and no number")
+  @DisplayName("an odd time zone and language change no name and no number")
   void oddLocale() throws IOException, InterruptedException {
     host.set("TZ", "Pacific/Kiritimati").set("LANG", "ar_EG").set("LC_ALL", "POSIX");
     host.set("X_NAME", "é日");
@@ -186,7 +186,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("B13 without the right to change root")
+  @DisplayName("without the right to change root")
   void withoutRights() throws IOException, InterruptedException {
     Assumptions.assumeTrue(
         Files.isExecutable(Path.of("/usr/bin/setpriv")), "needs setpriv to drop the right");
@@ -232,7 +232,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("B41 the host is mounted noexec")
+  @DisplayName("the host is mounted noexec")
   void noexec() throws IOException, InterruptedException {
     Ran ran = runOnMount("noexec");
 
@@ -243,7 +243,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("B41 the host is mounted read-only and the execute bit is missing")
+  @DisplayName("the host is mounted read-only and the execute bit is missing")
   void readOnly() throws IOException, InterruptedException {
     Files.setPosixFilePermissions(host.step("a.sh"), PosixFilePermissions.fromString("rw-r--r--"));
 

@@ -58,7 +58,7 @@ class RebootKilledTest {
   }
 
   @Test
-  @DisplayName("A86 killed before anything was recorded: the next run asks")
+  @DisplayName("killed before anything was recorded: the next run asks")
   void beforeTheMarker() throws IOException, InterruptedException {
     host.hostProgram("reboot", "kill -TERM $$");
     Files.delete(host.path("/proc/sys/kernel/random/boot_id"));
@@ -79,7 +79,7 @@ class RebootKilledTest {
     assertEquals(List.of("reboot"), host.calls());
   }
 
-  @ParameterizedTest(name = "A87 the agent is killed {0}: the new boot id is the proof")
+  @ParameterizedTest(name = "the agent is killed {0}: the new boot id is the proof")
   @ValueSource(strings = {"while the command runs", "after the command was accepted"})
   void killedByTheShutdown(String moment) throws IOException, InterruptedException {
     boolean during = moment.startsWith("while");
@@ -99,7 +99,7 @@ class RebootKilledTest {
   }
 
   @Test
-  @DisplayName("A89 asked, killed, started again before the host is down: it goes down once")
+  @DisplayName("asked, killed, started again before the host is down: it goes down once")
   void startedAgainTooEarly() throws IOException, InterruptedException {
     host.hostProgram("reboot", "echo going down; sleep 60");
     for (int start = 0; start < 2; start++) {
@@ -126,7 +126,7 @@ class RebootKilledTest {
   }
 
   @Test
-  @DisplayName("A90 a stop signal while the host is going down: exit 1 at once, the marker stays")
+  @DisplayName("a stop signal while the host is going down: exit 1 at once, the marker stays")
   void stopSignalWhileGoingDown() throws IOException, InterruptedException {
     host.hostProgram("reboot", "echo going down");
     long began = System.nanoTime();
@@ -152,14 +152,14 @@ class RebootKilledTest {
     return IntStream.range(0, 150);
   }
 
-  @ParameterizedTest(name = "A86 A87 A89 killed at a random moment, seed {0}: exactly one reboot")
+  @ParameterizedTest(name = "killed at a random moment, seed {0}: exactly one reboot")
   @MethodSource("aFew")
   void atRandomMoments(int seed) throws IOException, InterruptedException {
     killUntilDone(new Random(seed));
   }
 
   @Tag("slow")
-  @ParameterizedTest(name = "A86 A87 A89 killed at a random moment, seed {0}: exactly one reboot")
+  @ParameterizedTest(name = "killed at a random moment, seed {0}: exactly one reboot")
   @MethodSource("many")
   void atManyRandomMoments(int seed) throws IOException, InterruptedException {
     killUntilDone(new Random(1000L + seed));

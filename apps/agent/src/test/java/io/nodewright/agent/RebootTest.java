@@ -36,7 +36,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("A86 U4 the shutdown ends the command: exit 0, the pending marker holds boot id A")
+  @DisplayName("the shutdown ends the command: exit 0, the pending marker holds boot id A")
   void asked() throws IOException {
     Ran ran = host.interrupt(REBOOT);
 
@@ -46,7 +46,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("A87 U4 then boot id B: exit 0, complete, nothing asked for")
+  @DisplayName("then boot id B: exit 0, complete, nothing asked for")
   void proven() throws IOException {
     host.interrupt(REBOOT);
     host.bootId("B");
@@ -57,7 +57,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("A88 U4 then again, whatever the boot id, even if there is none: nothing is run")
+  @DisplayName("then again, whatever the boot id, even if there is none: nothing is run")
   void onceAndForAll() throws IOException {
     host.interrupt(REBOOT);
     host.bootId("B").interrupt(REBOOT);
@@ -73,7 +73,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("A89 U4 the same boot id: the host is asked again")
+  @DisplayName("the same boot id: the host is asked again")
   void askedAgain() throws IOException {
     host.write(PENDING, "boot-id:A\n");
 
@@ -83,7 +83,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("A90 U4 U11 accepted, but the host stays up: exit 1 after 10 s, not before")
+  @DisplayName("accepted, but the host stays up: exit 1 after 10 s, not before")
   void acceptedWithoutEffect() throws IOException {
     host.hostProgram("reboot", "");
     long began = System.nanoTime();
@@ -105,9 +105,9 @@ class RebootTest {
 
   static Stream<Arguments> failures() {
     return Stream.of(
-        arguments("A91 U4 reboot returns 1", "exit 1", "exit_code=\"1\""),
-        arguments("A91 another signal", "kill -KILL $$", "signal=\"SIGKILL\""),
-        arguments("A91 143 is no signal", "exit 143", "exit_code=\"143\""));
+        arguments("reboot returns 1", "exit 1", "exit_code=\"1\""),
+        arguments("another signal", "kill -KILL $$", "signal=\"SIGKILL\""),
+        arguments("143 is no signal", "exit 143", "exit_code=\"143\""));
   }
 
   @ParameterizedTest(name = "{0}: exit 1, pending stays, the next run tries again")
@@ -129,7 +129,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("B50 reboot is not on the host: exit 1, pending stays")
+  @DisplayName("reboot is not on the host: exit 1, pending stays")
   void notOnTheHost() throws IOException {
     Files.delete(host.path("/usr/bin/reboot"));
 
@@ -143,7 +143,7 @@ class RebootTest {
   }
 
   @ParameterizedTest(
-      name = "A92 U4 a pending marker that reads \"{0}\": warned, replaced, rebooted")
+      name = "a pending marker that reads \"{0}\": warned, replaced, rebooted")
   @MethodSource("unreadable")
   void unreadableMarker(String content) throws IOException {
     host.write(PENDING, content);
@@ -162,7 +162,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("A93 a complete marker of 6.x: skipped")
+  @DisplayName("a complete marker of 6.x: skipped")
   void completeBySix() throws IOException {
     host.write(COMPLETE, "2026-01-01 00:00:00.123456");
 
@@ -171,7 +171,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("B52 the boot id cannot be read or is empty: nothing run, no marker")
+  @DisplayName("the boot id cannot be read or is empty: nothing run, no marker")
   void noBootId() throws IOException {
     host.bootId("");
     Ran empty = host.interrupt(REBOOT);
@@ -188,7 +188,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("A91 B57 no log can be kept: no reboot, and no marker that claims one")
+  @DisplayName("no log can be kept: no reboot, and no marker that claims one")
   void noLog() throws IOException {
     host.write("/var/log", "a file");
 
@@ -203,7 +203,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("A89 no log can be kept, but an earlier run has asked: its marker stays")
+  @DisplayName("no log can be kept, but an earlier run has asked: its marker stays")
   void noLogAfterAnEarlierRun() throws IOException {
     host.write(PENDING, "boot-id:A\n");
     host.write("/var/log", "a file");

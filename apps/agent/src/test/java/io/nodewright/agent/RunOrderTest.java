@@ -59,7 +59,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("A52 the second of three steps fails: first marked, third not run")
+  @DisplayName("the second of three steps fails: first marked, third not run")
   void secondStepFails() throws IOException {
     host.script("b.sh", "echo work b; exit 1");
 
@@ -73,7 +73,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("A53 run again, the first is skipped and the second run")
+  @DisplayName("run again, the first is skipped and the second run")
   void runAgain() throws IOException {
     host.script("b.sh", "exit 1");
     host.run("apply");
@@ -83,7 +83,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("A54 one of three checks fails: all run, the results are written, no history")
+  @DisplayName("one of three checks fails: all run, the results are written, no history")
   void secondCheckFails() throws IOException {
     host.script("b_check.sh", "echo check b; exit 1");
 
@@ -100,7 +100,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("A54 two of three checks fail: one ERROR line, the other is a warning")
+  @DisplayName("two of three checks fail: one ERROR line, the other is a warning")
   void twoChecksFail() throws IOException {
     host.script("a_check.sh", "exit 7").script("b_check.sh", "exit 8");
 
@@ -113,9 +113,9 @@ class RunOrderTest {
 
   static Stream<Arguments> unexecutable() {
     return Stream.of(
-        arguments("A55 U13 no interpreter", aStep("b_check.sh"), "#!/no/such\n"),
+        arguments("no interpreter", aStep("b_check.sh"), "#!/no/such\n"),
         arguments(
-            "B42 a missing variable", aStep("b_check.sh").arguments("env:NOPE"), "#!/bin/bash\n"));
+            "a missing variable", aStep("b_check.sh").arguments("env:NOPE"), "#!/bin/bash\n"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -133,7 +133,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("A56 U9 an older _ALL_CHECKED goes when a check fails, and comes with success")
+  @DisplayName("an older _ALL_CHECKED goes when a check fails, and comes with success")
   void allChecked() throws IOException {
     host.write(FLAGS + "/apply-check_ALL_CHECKED", "");
     host.script("b_check.sh", "exit 1");
@@ -147,7 +147,7 @@ class RunOrderTest {
 
   @Test
   @DisplayName(
-      "A57 a package with config steps only: apply and its check are no-ops, history records")
+      "a package with config steps only: apply and its check are no-ops, history records")
   void configOnly() throws IOException {
     host.config(
         aPackage().steps("config", aStep("a.sh")).steps("config-check", aStep("a_check.sh")));
@@ -164,7 +164,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("A58 checks run though the work was skipped")
+  @DisplayName("checks run though the work was skipped")
   void checksAlwaysRun() {
     host.run("apply");
     assertEquals(List.of(), printed(host.run("apply")));
@@ -174,7 +174,7 @@ class RunOrderTest {
     assertEquals(all, printed(host.run("apply-check")));
   }
 
-  @ParameterizedTest(name = "A59 START is written, empty: {0}")
+  @ParameterizedTest(name = "START is written, empty: {0}")
   @ValueSource(
       strings = {
         "uninstall",
@@ -196,7 +196,7 @@ class RunOrderTest {
 
   @Test
   @DisplayName(
-      "A60 U9 two packages in parallel: each exits by its own checks, shared files are whole")
+      "two packages in parallel: each exits by its own checks, shared files are whole")
   void inParallel() throws IOException, ExecutionException, InterruptedException {
     TestHost other = new TestHost(directory, "/var/lib/skyhook/demo/other-1.0.0-u-3");
     other.set("SKYHOOK_RESOURCE_ID", "demo-u-3_other_1.0.0");
@@ -224,7 +224,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("A95 U11 a stop signal before the run: nothing is done")
+  @DisplayName("a stop signal before the run: nothing is done")
   void stoppedBefore() throws IOException {
     List<String> before = host.everything();
     host.stop.raise();
@@ -238,7 +238,7 @@ class RunOrderTest {
 
   @Test
   @DisplayName(
-      "A97 U12 a failed step: one ERROR line with stage, step, code and log, also for the kubelet")
+      "a failed step: one ERROR line with stage, step, code and log, also for the kubelet")
   void failedStep() throws IOException {
     Files.writeString(host.container.terminationLog(), "x".repeat(5000));
     host.script("b.sh", "exit 9");
@@ -257,7 +257,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("A97 U12 the termination log gets 4096 bytes at most, cut between characters")
+  @DisplayName("the termination log gets 4096 bytes at most, cut between characters")
   void longCause() throws IOException {
     Files.createFile(host.container.terminationLog());
     host.config(anApplyPackage().with("modes", "{\"" + "é".repeat(4000) + "\": []}"));
@@ -270,7 +270,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("A97 U12 without a termination log none is made")
+  @DisplayName("without a termination log none is made")
   void noTerminationLog() throws IOException {
     host.script("a.sh", "exit 1");
     host.run("apply");

@@ -95,7 +95,7 @@ class SamplesTest {
   }
 
   @Test
-  @DisplayName("A104 motd: the file appears, follows the key, is gone; a second apply is skipped")
+  @DisplayName("motd: the file appears, follows the key, is gone; a second apply is skipped")
   void motd() throws IOException, InterruptedException {
     install("motd", "hello", "1.0.0");
     host.write(COPY + "/configmaps/message", "Welcome.");
@@ -119,7 +119,7 @@ class SamplesTest {
   }
 
   @Test
-  @DisplayName("A105 sysctl-lite: the old file goes, the new one comes, code 3 is accepted")
+  @DisplayName("sysctl-lite: the old file goes, the new one comes, code 3 is accepted")
   void sysctlLite() throws IOException, InterruptedException {
     install("sysctl-lite", "tune", "2.0.0");
     host.write(COPY + "/configmaps/sysctl.conf", "no.such_key = 1\n");
@@ -279,7 +279,7 @@ class SamplesTest {
   }
 
   @Test
-  @DisplayName("A106 a key taken out of the configMap: an error naming it")
+  @DisplayName("a key taken out of the configMap: an error naming it")
   void keyRemoved() throws IOException, InterruptedException {
     install("motd", "hello", "1.0.0");
     host.write(COPY + "/configmaps/message", "Welcome.");

@@ -30,18 +30,18 @@ class SettingsTest {
   static Stream<Arguments> badResourceIds() {
     String form = "is not <id>_<package>_<version>";
     return Stream.of(
-        arguments("A8 missing", "", form),
-        arguments("B8 no part but one", "a", form),
-        arguments("B8 two parts", "a_b", form),
-        arguments("B8 empty id", "_p_1", form),
-        arguments("B8 empty package", "a__1", form),
-        arguments("B8 empty version", "a_p_", form),
+        arguments("missing", "", form),
+        arguments("no part but one", "a", form),
+        arguments("two parts", "a_b", form),
+        arguments("empty id", "_p_1", form),
+        arguments("empty package", "a__1", form),
+        arguments("empty version", "a_p_", form),
         arguments(
-            "B8 a package that climbs",
+            "a package that climbs",
             "a_../x_1",
             "package \"../x\" is not a single path component"),
         arguments(
-            "B8 a version that climbs", "a_p_..", "version \"..\" is not a single path component"));
+            "a version that climbs", "a_p_..", "version \"..\" is not a single path component"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -63,7 +63,7 @@ class SettingsTest {
   }
 
   @Test
-  @DisplayName("A8 a resource id that is not set at all is refused in every mode")
+  @DisplayName("a resource id that is not set at all is refused in every mode")
   void noResourceId() throws IOException {
     TestHost host = new TestHost(directory);
     host.env.remove("SKYHOOK_RESOURCE_ID");
@@ -77,7 +77,7 @@ class SettingsTest {
   }
 
   @Test
-  @DisplayName("A107 the operator's resource id has exactly three parts, the generation numeric")
+  @DisplayName("the operator's resource id has exactly three parts, the generation numeric")
   void operatorsResourceId() throws AgentFailure {
     ResourceId id = ResourceId.parse("bind-mount-5f3c9d2a-12_scratch-disk_0.1.0");
 
@@ -88,7 +88,7 @@ class SettingsTest {
   }
 
   @Test
-  @DisplayName("A10 a value that is no boolean is false, with a warning")
+  @DisplayName("a value that is no boolean is false, with a warning")
   void notBoolean() throws IOException {
     TestHost host = new TestHost(directory);
     host.script("a.sh", "true").script("a_check.sh", "true").config(PackageJson.anApplyPackage());
@@ -108,9 +108,9 @@ class SettingsTest {
 
   static Stream<Arguments> climbing() {
     return Stream.of(
-        arguments("A13 a state root that climbs", "SKYHOOK_ROOT_DIR", "../../x"),
-        arguments("B12 a state root that goes down and climbs", "SKYHOOK_ROOT_DIR", "/a/../../x"),
-        arguments("A13 a log root that climbs", "SKYHOOK_LOG_DIR", "/../x"));
+        arguments("a state root that climbs", "SKYHOOK_ROOT_DIR", "../../x"),
+        arguments("a state root that goes down and climbs", "SKYHOOK_ROOT_DIR", "/a/../../x"),
+        arguments("a log root that climbs", "SKYHOOK_LOG_DIR", "/../x"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -140,54 +140,54 @@ class SettingsTest {
             "LC_ALL",
             "C.UTF-8");
     return Stream.of(
-        arguments("A22 set by the image: absent", image, Map.of(), "JAVA_TOOL_OPTIONS", ""),
-        arguments("A22 any marked value: absent", image, Map.of(), "LC_ALL", ""),
+        arguments("set by the image: absent", image, Map.of(), "JAVA_TOOL_OPTIONS", ""),
+        arguments("any marked value: absent", image, Map.of(), "LC_ALL", ""),
         arguments(
-            "A22 set by package env: present",
+            "set by package env: present",
             image,
             Map.of("JAVA_TOOL_OPTIONS", "-Xmx1g"),
             "JAVA_TOOL_OPTIONS",
             "-Xmx1g"),
         arguments(
-            "A22 set by package env, unmarked: present",
+            "set by package env, unmarked: present",
             image,
             Map.of("CLASSPATH", "/x"),
             "CLASSPATH",
             "/x"),
         arguments(
-            "A22 without a list of marks: absent",
+            "without a list of marks: absent",
             Map.of("JAVA_HOME", "/j"),
             Map.of(),
             "JAVA_HOME",
             ""),
         arguments(
-            "A22 the flags of Java's own cache without a list of marks: absent",
+            "the flags of Java's own cache without a list of marks: absent",
             Map.of("JDK_AOT_VM_OPTIONS", "-Xmx1g"),
             Map.of(),
             "JDK_AOT_VM_OPTIONS",
             ""),
         arguments(
-            "A22 the marks themselves: absent", image, Map.of(), "NODEWRIGHT_AGENT_OWN_ENV", ""),
+            "the marks themselves: absent", image, Map.of(), "NODEWRIGHT_AGENT_OWN_ENV", ""),
         arguments(
-            "A22 PATH without the product's directories",
+            "PATH without the product's directories",
             Map.of("PATH", "/opt/java/bin:/usr/bin:/opt/java"),
             Map.of(),
             "PATH",
             "/usr/bin"),
         arguments(
-            "A22 PATH with nothing left",
+            "PATH with nothing left",
             Map.of("PATH", "/opt/java/bin"),
             Map.of(),
             "PATH",
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"),
         arguments(
-            "A22 a neighbour of the product's directory stays in PATH",
+            "a neighbour of the product's directory stays in PATH",
             Map.of("PATH", "/opt/java-tools"),
             Map.of(),
             "PATH",
             "/opt/java-tools"),
         arguments(
-            "A23 SKYHOOK_NODE_ORDER",
+            "SKYHOOK_NODE_ORDER",
             image,
             Map.of("SKYHOOK_NODE_ORDER", "3"),
             "SKYHOOK_NODE_ORDER",

@@ -44,14 +44,14 @@ class StepResultTest {
 
   static Stream<Arguments> results() {
     return Stream.of(
-        arguments("A42 U1 code 3 of 0, 3", "0, 3", "exit 3", 0, ""),
-        arguments("A43 U1 code 77 of 0, 1", "0, 1", "exit 77", 1, "exit_code=\"77\""),
+        arguments("code 3 of 0, 3", "0, 3", "exit 3", 0, ""),
+        arguments("code 77 of 0, 1", "0, 1", "exit 77", 1, "exit_code=\"77\""),
         arguments(
-            "A44 SIGTERM though 143 is listed", "143", "kill -TERM $$", 1, "signal=\"SIGTERM\""),
+            "SIGTERM though 143 is listed", "143", "kill -TERM $$", 1, "signal=\"SIGTERM\""),
         arguments(
-            "A44 SIGKILL though 137 is listed", "137", "kill -KILL $$", 1, "signal=\"SIGKILL\""),
-        arguments("A45 exit 143 when listed", "143", "exit 143", 0, ""),
-        arguments("A43 U1 code 0 when not listed", "3", "exit 0", 1, "exit_code=\"0\""));
+            "SIGKILL though 137 is listed", "137", "kill -KILL $$", 1, "signal=\"SIGKILL\""),
+        arguments("exit 143 when listed", "143", "exit 143", 0, ""),
+        arguments("code 0 when not listed", "3", "exit 0", 1, "exit_code=\"0\""));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -64,7 +64,7 @@ class StepResultTest {
     assertTrue(ran.stderr().contains(named), ran.stderr());
   }
 
-  @ParameterizedTest(name = "A46 U14 output held open by a process left behind, logs {0}")
+  @ParameterizedTest(name = "output held open by a process left behind, logs {0}")
   @ValueSource(strings = {"true", "false"})
   void heldOutput(String writeLogs) throws IOException {
     host.set("SKYHOOK_AGENT_WRITE_LOGS", writeLogs);
@@ -82,7 +82,7 @@ class StepResultTest {
 
   @Test
   @DisplayName(
-      "A46 U14 a process left behind with closed output is not waited for and not warned about")
+      "a process left behind with closed output is not waited for and not warned about")
   void detachedProcess() throws IOException {
     Ran ran = apply(aStep("a.sh"), "sleep 60 > /dev/null 2>&1 & echo $!");
 
@@ -93,7 +93,7 @@ class StepResultTest {
   }
 
   @Test
-  @DisplayName("A47 stdout that nobody takes fails the step, which still runs to its end")
+  @DisplayName("stdout that nobody takes fails the step, which still runs to its end")
   void brokenStdout() throws IOException {
     host.script("a.sh", "echo hello; touch done").config(anApplyPackage());
     OutputStream closed =
@@ -120,7 +120,7 @@ class StepResultTest {
   }
 
   @Test
-  @DisplayName("B35 a step that is a directory, then a fifo")
+  @DisplayName("a step that is a directory, then a fifo")
   void notRegular() throws IOException, InterruptedException {
     host.config(anApplyPackage());
     Files.createDirectory(host.step("a.sh"));
@@ -132,7 +132,7 @@ class StepResultTest {
   }
 
   @Test
-  @DisplayName("B36 a step that is a link out of COPY")
+  @DisplayName("a step that is a link out of COPY")
   void linkOut() throws IOException {
     host.config(anApplyPackage());
     host.write("/usr/bin/outside", "#!/bin/bash\n");
@@ -144,20 +144,20 @@ class StepResultTest {
   static Stream<Arguments> notExecutable() {
     return Stream.of(
         arguments(
-            "B37 neither script nor program",
+            "neither script nor program",
             "echo no interpreter line\n",
             "cannot execute \"a.sh\": no \"#!\" line and not a program for this machine"),
         arguments(
-            "B38 Windows line ends",
+            "Windows line ends",
             "#!/bin/bash\r\necho x\r\n",
             "interpreter \"/bin/bash\\r\" not found in the agent's container"
                 + " (file has Windows line ends)"),
         arguments(
-            "B39 interpreter absent",
+            "interpreter absent",
             "#! /usr/bin/python9 -u\n",
             "cannot execute \"a.sh\": interpreter \"/usr/bin/python9\" not found"),
         arguments(
-            "B40 a program for another machine",
+            "a program for another machine",
             "\u007fELF\u0002\u0001\u0001" + "\0".repeat(9) + "\u0002\0\u00f3\0" + "\0".repeat(100),
             "cannot execute \"a.sh\": exec format error"));
   }

@@ -48,7 +48,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("A18 a step's env beats the container's")
+  @DisplayName("a step's env beats the container's")
   void stepEnvWins() throws IOException {
     host.set("A", "c");
 
@@ -56,7 +56,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("A21 U20 a step's env beats the resource's env")
+  @DisplayName("a step's env beats the resource's env")
   void stepEnvBeatsResourceEnv() throws IOException {
     host.set("X", "1");
 
@@ -64,7 +64,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("A19 SKYHOOK_DIR and STEP_ROOT cannot be set by a step")
+  @DisplayName("SKYHOOK_DIR and STEP_ROOT cannot be set by a step")
   void reservedNames() throws IOException {
     StepJson step = aStep("a.sh").with("env", "{\"SKYHOOK_DIR\": \"x\", \"STEP_ROOT\": \"y\"}");
     String copy = host.root + TestHost.COPY;
@@ -74,7 +74,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("A23 SKYHOOK_NODE_ORDER reaches the step")
+  @DisplayName("SKYHOOK_NODE_ORDER reaches the step")
   void nodeOrder() throws IOException {
     host.set("SKYHOOK_NODE_ORDER", "3");
 
@@ -82,7 +82,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("A108 in prefix mode an on-host step runs with prefixed paths; markers as in chroot")
+  @DisplayName("in prefix mode an on-host step runs with prefixed paths; markers as in chroot")
   void prefixMode() throws IOException {
     Ran ran = apply(aStep("a.sh"), "echo $STEP_ROOT; pwd");
 
@@ -94,7 +94,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("A108 a root mode that is neither chroot nor prefix is refused")
+  @DisplayName("a root mode that is neither chroot nor prefix is refused")
   void unknownRootMode() throws IOException {
     host.set("NODEWRIGHT_AGENT_ROOT_MODE", "Prefix");
 
@@ -109,18 +109,18 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("A37 U18 the working directory is COPY, led by ROOT in the container")
+  @DisplayName("the working directory is COPY, led by ROOT in the container")
   void workingDirectory() throws IOException {
     assertEquals(host.root + TestHost.COPY + "\n", printed(aStep("a.sh").inContainer(), "pwd"));
   }
 
   static Stream<Arguments> fileModes() {
     return Stream.of(
-        arguments("A38 0644 becomes 0755", 0644, 0755),
-        arguments("A38 4644 becomes 0755", 04644, 0755),
-        arguments("A38 0755 stays", 0755, 0755),
-        arguments("A38 0600 becomes 0711", 0600, 0711),
-        arguments("A38 4755 stays", 04755, 04755));
+        arguments("0644 becomes 0755", 0644, 0755),
+        arguments("4644 becomes 0755", 04644, 0755),
+        arguments("0755 stays", 0755, 0755),
+        arguments("0600 becomes 0711", 0600, 0711),
+        arguments("4755 stays", 04755, 04755));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -134,13 +134,13 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("A39 stdin is at its end at once")
+  @DisplayName("stdin is at its end at once")
   void emptyStdin() throws IOException {
     assertEquals("end\n", printed(aStep("a.sh"), "cat && echo end"));
   }
 
   @Test
-  @DisplayName("A39 a step has its own process group, umask 022 and three descriptors")
+  @DisplayName("a step has its own process group, umask 022 and three descriptors")
   void freshProcess() throws IOException {
     String script =
         """
@@ -156,10 +156,10 @@ class StepTest {
 
   static Stream<Arguments> resolvedArguments() {
     return Stream.of(
-        arguments("A40 a set but empty variable", "env:A", Map.of("A", ""), "<>"),
-        arguments("A40 env: not at the beginning", "x-env:B", Map.of("B", "b"), "<x-env:B>"),
+        arguments("a set but empty variable", "env:A", Map.of("A", ""), "<>"),
+        arguments("env: not at the beginning", "x-env:B", Map.of("B", "b"), "<x-env:B>"),
         arguments(
-            "A40 a value with blanks is one argument", "env:A", Map.of("A", "1 2 *"), "<1 2 *>"));
+            "a value with blanks is one argument", "env:A", Map.of("A", "1 2 *"), "<1 2 *>"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -173,7 +173,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("A41 missing variables are all named and nothing is executed")
+  @DisplayName("missing variables are all named and nothing is executed")
   void missingVariables() throws IOException {
     StepJson step = aStep("a.sh").arguments("env:NOPE1", "env:NOPE2", "env:NOPE1");
 
@@ -191,7 +191,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("B42 an empty name is shown, and a variable of the step's own env does not count")
+  @DisplayName("an empty name is shown, and a variable of the step's own env does not count")
   void missingEmptyName() throws IOException {
     StepJson step = aStep("a.sh").arguments("env:", "env:OWN").with("env", "{\"OWN\": \"x\"}");
 
@@ -201,7 +201,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("A36 U2 a link inside COPY is followed on the host, not in the container")
+  @DisplayName("a link inside COPY is followed on the host, not in the container")
   void linkInside() throws IOException {
     host.script("real.sh", "echo real").config(anApplyPackage());
     Files.createSymbolicLink(host.step("a.sh"), Path.of(TestHost.COPY + "/skyhook_dir/real.sh"));
@@ -213,7 +213,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("A20 U3 a secret given through env: is in no agent line, marker or history")
+  @DisplayName("a secret given through env: is in no agent line, marker or history")
   void secretStaysSecret() throws IOException {
     host.set("TOKEN", "s3cr3t");
     StepJson step = aStep("a.sh").arguments("env:TOKEN").with("env", "{\"P\": \"s3cr3t\"}");

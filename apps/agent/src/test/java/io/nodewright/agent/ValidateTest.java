@@ -46,7 +46,7 @@ class ValidateTest {
     return host.path(TestHost.COPY).toString();
   }
 
-  @ParameterizedTest(name = "A103 U20 the sample {0} is valid, without a word")
+  @ParameterizedTest(name = "the sample {0} is valid, without a word")
   @ValueSource(strings = {"motd", "sysctl-lite", "kernel-modules"})
   void samples(String name) {
     Path sample = Path.of(System.getProperty("project.root", "../.."), "samples/packages", name);
@@ -81,7 +81,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("A103 every schema error has a line of its own")
+  @DisplayName("every schema error has a line of its own")
   void everyFinding() throws IOException {
     host.config(
         anApplyPackage()
@@ -101,7 +101,7 @@ class ValidateTest {
 
   @Test
   @DisplayName(
-      "A103 beside a schema error files and rules are looked at, as far as they can be known")
+      "beside a schema error files and rules are looked at, as far as they can be known")
   void allBesideASchemaError() throws IOException {
     Files.writeString(host.step("a.sh"), "echo x\n");
     host.config(
@@ -123,7 +123,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("A103 beside a broken rule files are looked at")
+  @DisplayName("beside a broken rule files are looked at")
   void allBesideABrokenRule() throws IOException {
     Files.writeString(host.step("a.sh"), "echo x\n");
     host.config(anApplyPackage().expects("../x").steps("config", aStep("a.sh")));
@@ -138,7 +138,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("A103 where a step has no path, the rules do not tell of what it may have meant")
+  @DisplayName("where a step has no path, the rules do not tell of what it may have meant")
   void noPath() throws IOException {
     Files.writeString(host.step("a.sh"), "echo x\n");
     host.config(anApplyPackage().steps("apply-check", aCheck().without("path")));
@@ -152,7 +152,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("A103 no config.json, or no such directory")
+  @DisplayName("no config.json, or no such directory")
   void nothingThere() throws IOException {
     Files.delete(host.path(TestHost.COPY + "/config.json"));
 
@@ -167,7 +167,7 @@ class ValidateTest {
 
   @Test
   @DisplayName(
-      "A103 B44 a doubled key is an error here, and what follows is looked at all the same")
+      "a doubled key is an error here, and what follows is looked at all the same")
   void doubledKey() throws IOException {
     String json = anApplyPackage().json().replace("\"modes\"", "\"modes\": {}, \"modes\"");
     host.config(json);
@@ -187,17 +187,17 @@ class ValidateTest {
   static Stream<Arguments> warnings() {
     return Stream.of(
         arguments(
-            "A103 B45 unknown field", anApplyPackage().with("on-host", "1"), "/on-host: unkn"),
+            "unknown field", anApplyPackage().with("on-host", "1"), "/on-host: unkn"),
         arguments(
-            "A103 B24 code out of range",
+            "code out of range",
             aPackage().steps("apply", aStep("a.sh").codes("0, 256")).steps("apply-check", aCheck()),
             "/modes/apply/0/returncodes: 256 can never match"),
         arguments(
-            "A103 no key of a configMap",
+            "no key of a configMap",
             anApplyPackage().expects("ok.conf", "sub/x"),
             "/expected_config_files/1: \"sub/x\" is not a valid ConfigMap key"),
         arguments(
-            "A103 a beginning that no key of a configMap has",
+            "a beginning that no key of a configMap has",
             anApplyPackage().expects("..data"),
             "/expected_config_files/0: \"..data\" is not a valid ConfigMap key"));
   }
@@ -217,9 +217,9 @@ class ValidateTest {
 
   static Stream<Arguments> files() {
     return Stream.of(
-        arguments("A103 B37 no #! line", "echo x\n", "has no \"#!\" line and is not a binary"),
-        arguments("A103 B37 empty", "", "has no \"#!\" line and is not a binary"),
-        arguments("A103 B38 Windows line ends", "#!/bin/sh\r\necho\r\n", "has Windows line ends"));
+        arguments("no #! line", "echo x\n", "has no \"#!\" line and is not a binary"),
+        arguments("empty", "", "has no \"#!\" line and is not a binary"),
+        arguments("Windows line ends", "#!/bin/sh\r\necho\r\n", "has Windows line ends"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -235,7 +235,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("A103 B35 B36 a step that is a directory, or a link out of the package")
+  @DisplayName("a step that is a directory, or a link out of the package")
   void noFile() throws IOException {
     Files.delete(host.step("a.sh"));
     Files.createDirectory(host.step("a.sh"));
@@ -247,7 +247,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("A103 A98 a step path that no file can have: half a character")
+  @DisplayName("a step path that no file can have: half a character")
   void halfACharacter() throws IOException {
     host.config(anApplyPackage().json().replace("a.sh", "a.sh\\udc00"));
 
@@ -264,7 +264,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("A103 A66 U19 an expected file that leads out of configmaps")
+  @DisplayName("an expected file that leads out of configmaps")
   void expectedFileOutside() throws IOException {
     host.config(anApplyPackage().expects("../config.json"));
 
@@ -278,7 +278,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("A103 --json: an array of level, pointer and message")
+  @DisplayName("--json: an array of level, pointer and message")
   void json() throws IOException {
     host.config(anApplyPackage().with("a\"b", "1"));
 
@@ -287,7 +287,7 @@ class ValidateTest {
         validate("--json").stdout());
   }
 
-  @ParameterizedTest(name = "A103 usage: {0}")
+  @ParameterizedTest(name = "usage: {0}")
   @MethodSource("misuses")
   void misuse(List<String> words, String reason) {
     Ran ran = host.runArguments(words.toArray(String[]::new));

@@ -107,7 +107,7 @@ class ClientKeysTest {
   }
 
   @Test
-  @DisplayName("C27 a key that cannot be used is one line")
+  @DisplayName("a key that cannot be used is one line")
   void refuses() throws IOException {
     String kubeconfig = Files.readString(Path.of(cluster.environment().get("KUBECONFIG")));
 

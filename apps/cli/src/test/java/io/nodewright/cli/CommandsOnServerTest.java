@@ -36,7 +36,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("C8 C9 C35 the verbs set and remove one annotation, and the generation stays")
+  @DisplayName("the verbs set and remove one annotation, and the generation stays")
   void verbs() {
     long generation = cluster.tune().getMetadata().getGeneration();
     Transcript paused = cluster.run("pause", TUNE, "-y");
@@ -62,7 +62,7 @@ class CommandsOnServerTest {
 
   @Test
   @DisplayName(
-      "C26 a question takes y and yes alone; declined is exit 0, no answer is CE9 and exit 1")
+      "a question takes y and yes alone; declined is exit 0, no answer is CE9 and exit 1")
   void questions() {
     String preview =
         """
@@ -83,7 +83,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("C2 C6 C21 C29 tables, in both orders of flags and whatever -n says")
+  @DisplayName("tables, in both orders of flags and whatever -n says")
   void tables() {
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE, "status_" + TUNE, "in_progress"));
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, "{}", "runtimeRequiredCordon", "true"));
@@ -121,7 +121,7 @@ class CommandsOnServerTest {
 
   @Test
   @DisplayName(
-      "C28 JSON and YAML parse with warnings present; an empty table is one line on stderr")
+      "JSON and YAML parse with warnings present; an empty table is one line on stderr")
   void documents() {
     assertEquals("[]\n", cluster.run("node", "status", "-o", "json").out());
     assertEquals("No resources found.\n", cluster.run("node", "status").err());
@@ -143,7 +143,7 @@ class CommandsOnServerTest {
 
   @Test
   @DisplayName(
-      "C17 C18 C19 update-state replaces one entry, adds only with a scope, keeps what it does not know")
+      "update-state replaces one entry, adds only with a scope, keeps what it does not know")
   void updateState() {
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE));
     cluster.node("gpu3", Map.of());
@@ -201,7 +201,7 @@ class CommandsOnServerTest {
 
   @Test
   @DisplayName(
-      "C20 C24 C25 ignore writes exactly true; a pattern without a node stops all; --dry-run writes nothing")
+      "ignore writes exactly true; a pattern without a node stops all; --dry-run writes nothing")
   void ignore() {
     cluster.node("worker-1", Map.of());
     cluster.node("worker-10", Map.of("nodeState_" + TUNE, STATE));
@@ -232,7 +232,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("C22 L94 rerun --stage takes four stages; without it the entry goes")
+  @DisplayName("rerun --stage takes four stages; without it the entry goes")
   void rerun() {
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE));
     String[] rerun = {"package", "rerun", "grub", "--nodewright", TUNE, "--node", "gpu2", "-y"};
@@ -251,7 +251,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("C31 --skyhook is an alias with CD1; another value beside it fails")
+  @DisplayName("--skyhook is an alias with CD1; another value beside it fails")
   void legacyFlag() {
     Transcript ran = cluster.run("node", "list", "--skyhook", TUNE);
     assertEquals(0, ran.code());

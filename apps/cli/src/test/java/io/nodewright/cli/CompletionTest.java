@@ -25,7 +25,7 @@ class CompletionTest {
   private static final String TWO = "{\"items\":[%s,%s]}";
 
   @Test
-  @DisplayName("C36 commands and values are known without a cluster; other shells are refused")
+  @DisplayName("commands and values are known without a cluster; other shells are refused")
   void withoutCluster() {
     assertEquals("package\npause\n:4\n", offered(NOWHERE, "pa"));
     assertEquals("list\n:4\n", offered(NOWHERE, "node", "l"));
@@ -44,7 +44,7 @@ class CompletionTest {
   }
 
   @Test
-  @DisplayName("C36 names of NodeWrights, nodes and packages are those of the cluster")
+  @DisplayName("names of NodeWrights, nodes and packages are those of the cluster")
   void liveNames() {
     try (StandInCluster cluster = aCluster()) {
       Map<String, String> here = cluster.environment();
@@ -69,7 +69,7 @@ class CompletionTest {
   }
 
   @Test
-  @DisplayName("C36 a slow cluster is waited for, one that does not answer for two seconds is not")
+  @DisplayName("a slow cluster is waited for, one that does not answer for two seconds is not")
   void slowCluster() {
     try (StandInCluster cluster = aCluster()) {
       cluster.answersAfter(
@@ -86,7 +86,7 @@ class CompletionTest {
   }
 
   @Test
-  @DisplayName("C36 the script for bash loads, and offers what the program says")
+  @DisplayName("the script for bash loads, and offers what the program says")
   void bash(@TempDir Path folder) throws IOException, InterruptedException {
     Path program = folder.resolve("kubectl-nodewright");
     Files.writeString(

@@ -60,7 +60,7 @@ class CredentialsTest {
   }
 
   @Test
-  @DisplayName("C27 a token file that cannot be read is one line, and nothing is asked")
+  @DisplayName("a token file that cannot be read is one line, and nothing is asked")
   void noTokenFile() throws IOException {
     String named = "user \"u\": token file \"" + folder.resolve("token") + "\" cannot be read: ";
     Transcript ran = ranAs("\"tokenFile\":\"token\"");
@@ -99,7 +99,7 @@ class CredentialsTest {
 
   @Test
   @DisplayName(
-      "C27 a credential plugin that fails or is not there is one line, and nothing is asked")
+      "a credential plugin that fails or is not there is one line, and nothing is asked")
   void noPlugin() throws IOException {
     String named = "Error: user \"u\": credential plugin \"./plugin\" ";
     String hint = ",\"installHint\":\"get it from\\nexample.org\\n\"";

@@ -19,7 +19,7 @@ class DiscoveryTest {
   private static final String DEPLOYMENTS = "GET /apis/apps/v1/namespaces/%s/deployments";
 
   @Test
-  @DisplayName("C3 a cluster that serves only the legacy group: CE1, exit 1, no other call")
+  @DisplayName("a cluster that serves only the legacy group: CE1, exit 1, no other call")
   void legacyOnly() {
     try (StandInCluster cluster = new StandInCluster(LEGACY)) {
       for (List<String> words :
@@ -42,7 +42,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C3 a cluster that serves neither group: CE2")
+  @DisplayName("a cluster that serves neither group: CE2")
   void neither() {
     try (StandInCluster cluster = new StandInCluster("apps")) {
       Transcript ran = cluster.run("node", "status");
@@ -55,7 +55,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C4 version needs no preflight, and an operator that is not there is exit 0")
+  @DisplayName("version needs no preflight, and an operator that is not there is exit 0")
   void versionWithoutOperator() {
     try (StandInCluster cluster = new StandInCluster(LEGACY)) {
       cluster.answers(DEPLOYMENTS.formatted("elsewhere"), "{\"items\":[]}");
@@ -72,7 +72,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C4 --client-only, --version, help and completion call nobody")
+  @DisplayName("--client-only, --version, help and completion call nobody")
   void noCalls() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       for (List<String> words :
@@ -90,7 +90,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C4 without any kubeconfig version says so in one line, exit 1")
+  @DisplayName("without any kubeconfig version says so in one line, exit 1")
   void noKubeconfig() {
     Transcript ran = Transcript.of(Map.of("HOME", "/nonexistent"), "version");
     assertEquals(1, ran.code());
@@ -101,7 +101,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C5 the operator in nodewright is found first, without a word")
+  @DisplayName("the operator in nodewright is found first, without a word")
   void inNodewright() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       cluster.operator("nodewright", "example/operator:v0.21.0@sha256:abc");
@@ -113,7 +113,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C5 the operator in skyhook is found with CN1, after a 403 in nodewright")
+  @DisplayName("the operator in skyhook is found with CN1, after a 403 in nodewright")
   void inSkyhook() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       cluster.refuses(DEPLOYMENTS.formatted("nodewright"), 403, "forbidden");
@@ -129,7 +129,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C5 an operator elsewhere is found by a list of the cluster; several are CW1")
+  @DisplayName("an operator elsewhere is found by a list of the cluster; several are CW1")
   void elsewhere() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       nobodyIn(cluster, "nodewright", "skyhook");
@@ -149,7 +149,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C5 a list of the cluster that is forbidden is skipped silently")
+  @DisplayName("a list of the cluster that is forbidden is skipped silently")
   void forbiddenElsewhere() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       nobodyIn(cluster, "nodewright", "skyhook");
@@ -162,7 +162,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C33 who may not see deployments is told so, and not that there is no operator")
+  @DisplayName("who may not see deployments is told so, and not that there is no operator")
   void unseen() {
     try (StandInCluster cluster = new StandInCluster("nodewright.nvidia.com")) {
       for (String place : List.of("namespaces/nodewright/", "namespaces/skyhook/", "")) {
@@ -176,7 +176,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C27 a selector that is none is named")
+  @DisplayName("a selector that is none is named")
   void selector() {
     try (StandInCluster cluster = new StandInCluster("nodewright.nvidia.com")) {
       cluster.answers(
@@ -195,7 +195,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C7 an older operator is refused with CE5, an unknown version is CW2")
+  @DisplayName("an older operator is refused with CE5, an unknown version is CW2")
   void gates() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       cluster.answers("GET " + TUNE, nodeWright("v0.7.9"));
@@ -217,7 +217,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C27 an address where something else than an API server answers is one line")
+  @DisplayName("an address where something else than an API server answers is one line")
   void noApiServer() {
     try (StandInCluster cluster = new StandInCluster()) {
       cluster.answers("GET /apis", "<html>Please log in</html>");
@@ -231,7 +231,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("C27 a cluster that does not answer is one line and exit 1")
+  @DisplayName("a cluster that does not answer is one line and exit 1")
   void unreachable() {
     StandInCluster cluster = new StandInCluster(OURS);
     Map<String, String> environment = cluster.environment();

@@ -74,7 +74,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("C30 step containers in order, attempts by their start, each with a header")
+  @DisplayName("step containers in order, attempts by their start, each with a header")
   void inOrder() {
     cluster.answers(PODS, TWO);
     Transcript ran = cluster.run(LOGS);
@@ -99,7 +99,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("C30 --tail is of each container, --node and --stage go to the API server")
+  @DisplayName("--tail is of each container, --node and --stage go to the API server")
   void tail() {
     cluster.answers(PODS, TWO);
     cluster.answers(log("try-a") + "?container=grub-apply&tailLines=1", "a2\n");
@@ -118,7 +118,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("C30 -f goes on to the next container and the next attempt, and ends with the Job")
+  @DisplayName("-f goes on to the next container and the next attempt, and ends with the Job")
   void follow() {
     cluster.answersInTurn(
         PODS,
@@ -145,7 +145,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("C30 -f shows what a container that restarts in place prints after that")
+  @DisplayName("-f shows what a container that restarts in place prints after that")
   void restartInPlace() {
     String once = pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN);
     String again =
@@ -161,7 +161,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("C30 -f waits without a bound for the first line of a step that is quiet")
+  @DisplayName("-f waits without a bound for the first line of a step that is quiet")
   void quiet() {
     cluster.answers(PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN)));
     cluster.answers(JOBS, DONE);
@@ -173,7 +173,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("C30 -f ends a stream that says nothing when its pod is gone, and with an error")
+  @DisplayName("-f ends a stream that says nothing when its pod is gone, and with an error")
   void gone() {
     String pod = pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN);
     cluster.answersInTurn(PODS, items(pod), items());
@@ -187,7 +187,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("C30 -f ends when nobody reads it any more, as after `| head -1`")
+  @DisplayName("-f ends when nobody reads it any more, as after `| head -1`")
   void unheard() {
     cluster.answers(PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN)));
     cluster.answers(JOBS, BUSY);
@@ -232,7 +232,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("C30 a container that has not started is one line on stderr, with the reason")
+  @DisplayName("a container that has not started is one line on stderr, with the reason")
   void waiting() {
     cluster.answers(
         PODS,
@@ -261,9 +261,9 @@ class LogsTest {
             "has failed: Error, exit code 3 (-v shows its log)"));
   }
 
-  @ParameterizedTest(name = "C30 the copy container is told of without -v: {0}")
+  @ParameterizedTest(name = "the copy container is told of without -v: {0}")
   @MethodSource("copies")
-  @DisplayName("C30 the copy container that has not started or has failed is told of without -v")
+  @DisplayName("the copy container that has not started or has failed is told of without -v")
   void copy(String rule, String state, String told) {
     String pod = pod("try-a", "2026-01-01T00:00:00Z", "Pending", TURN, TURN);
     cluster.answers(PODS, items(pod.replaceFirst(Pattern.quote(ENDED), state)));
@@ -274,7 +274,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("C30 no pod is CE16 and exit 1; a document is no form of a log (CE8)")
+  @DisplayName("no pod is CE16 and exit 1; a document is no form of a log")
   void none() {
     cluster.answers(PODS, items());
     Transcript ran = cluster.run(LOGS);

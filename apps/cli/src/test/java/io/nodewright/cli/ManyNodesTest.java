@@ -22,7 +22,7 @@ class ManyNodesTest {
       """;
 
   @Test
-  @DisplayName("C34 2,000 nodes come in pages of 500, and NodeWrights are listed once")
+  @DisplayName("2,000 nodes come in pages of 500, and NodeWrights are listed once")
   void paged() {
     try (StandInCluster cluster = new StandInCluster("nodewright.nvidia.com")) {
       List<String> nodes = new ArrayList<>();

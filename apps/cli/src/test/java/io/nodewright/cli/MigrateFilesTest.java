@@ -30,7 +30,7 @@ class MigrateFilesTest {
     this.folder = folder;
   }
 
-  @ParameterizedTest(name = "OM6 {0} is converted, and converting it again changes nothing")
+  @ParameterizedTest(name = "{0} is converted, and converting it again changes nothing")
   @ValueSource(strings = {"authored.yaml", "exported.yaml", "exported.json"})
   void converts(String name) throws IOException {
     for (String input : List.of(name, "converted-" + name)) {

@@ -67,7 +67,7 @@ class MigrationTest {
 
   @Test
   @Order(1)
-  @DisplayName("OM0 before the upgrade, --check names what blocks it")
+  @DisplayName("before the upgrade, --check names what blocks it")
   void precheck() {
     Transcript check = cluster.plugin("migrate", "--check");
     assertContains(
@@ -86,7 +86,7 @@ class MigrationTest {
 
   @Test
   @Order(2)
-  @DisplayName("OM1 OM2 O23 M1 M9 an unfinished rollout holds every NodeWright, visibly")
+  @DisplayName("an unfinished rollout holds every NodeWright, visibly")
   void hold() throws IOException {
     cluster.upgrade();
     cluster.await("tuning", CONDITIONS, "SkyhookRolloutUnfinished");
@@ -105,7 +105,7 @@ class MigrationTest {
 
   @Test
   @Order(3)
-  @DisplayName("OM3 O25 completed state is adopted with no Job and no cordon, across a crash")
+  @DisplayName("completed state is adopted with no Job and no cordon, across a crash")
   void adoption() throws IOException {
     var disruption =
         cluster
@@ -148,7 +148,7 @@ class MigrationTest {
 
   @Test
   @Order(4)
-  @DisplayName("O30 no Job starts beside an unfinished package pod of any Skyhook")
+  @DisplayName("no Job starts beside an unfinished package pod of any Skyhook")
   void waitsForLegacyPod() throws IOException {
     cluster.await("neighbor", "/status/packageList", "motd");
     assertEquals(0, cluster.jobs(Keys.NODE, "occupied"));
@@ -161,7 +161,7 @@ class MigrationTest {
 
   @Test
   @Order(5)
-  @DisplayName("M7 O24 an invalid Skyhook gets an event and can be fixed; a deleted mirror returns")
+  @DisplayName("an invalid Skyhook gets an event and can be fixed; a deleted mirror returns")
   void invalidSkyhook() throws IOException {
     assertContains(
         cluster.events("reason=MirrorFailed,involvedObject.name=broken"), "spec.priority");
@@ -178,7 +178,7 @@ class MigrationTest {
 
   @Test
   @Order(6)
-  @DisplayName("O28 V50 V51 W8 migrated objects are read-only")
+  @DisplayName("migrated objects are read-only")
   void admission() throws IOException {
     assertContains(
         cluster.kubectl("label skyhook tuning team=gpu"), "deprecated", Keys.GROUP_VERSION);
@@ -203,7 +203,7 @@ class MigrationTest {
 
   @Test
   @Order(7)
-  @DisplayName("OM6 applying the converted manifest does not change the NodeWright's spec")
+  @DisplayName("applying the converted manifest does not change the NodeWright's spec")
   void rename() throws IOException {
     String exported = cluster.file(cluster.kubectl("get skyhook tuning -o yaml"));
     cluster.apply(cluster.plugin("migrate", "-f", exported).out());
@@ -221,7 +221,7 @@ class MigrationTest {
 
   @Test
   @Order(8)
-  @DisplayName("M2 a NodeWright that the user applied adopts legacy state too")
+  @DisplayName("a NodeWright that the user applied adopts legacy state too")
   void ownNodeWright() throws IOException {
     cluster.kubectl("label node hollow-3 skyhook.nvidia.com/status_own=complete");
     cluster.kubectl(
@@ -291,7 +291,7 @@ class MigrationTest {
 
   @Test
   @Order(9)
-  @DisplayName("OM4 OM5 O26 O27 M3 M5 a reset survives a restart, and the window ends in pruning")
+  @DisplayName("a reset survives a restart, and the window ends in pruning")
   void rollbackWindow() throws IOException {
     assertEquals(
         SkyhookCluster.STATE,
@@ -336,7 +336,7 @@ class MigrationTest {
 
   @Test
   @Order(10)
-  @DisplayName("OM7 O29 M6 M8 deleting a Skyhook removes only its own finalizer and ends mirroring")
+  @DisplayName("deleting a Skyhook removes only its own finalizer and ends mirroring")
   void deletion() throws IOException {
     cluster.kubectl("delete skyhook tuning --wait=false");
     cluster.until(
@@ -363,7 +363,7 @@ class MigrationTest {
   @Test
   @Order(11)
   @DisplayName(
-      "M4 Skyhooks sequenced node, all, node run in that order, and honor pause and disable")
+      "Skyhooks sequenced node, all, node run in that order, and honor pause and disable")
   void ordering() throws IOException {
     cluster.addTracePackage();
     Path hold = Files.createFile(cluster.sandbox().node("node-1").file("/etc/hold"));
@@ -392,7 +392,7 @@ class MigrationTest {
 
   @Test
   @Order(12)
-  @DisplayName("O31 the operator keeps working when the legacy CRDs are removed")
+  @DisplayName("the operator keeps working when the legacy CRDs are removed")
   void withoutLegacyCrds() throws IOException {
     cluster.kubectl(
         "delete crd skyhooks.skyhook.nvidia.com deploymentpolicies.skyhook.nvidia.com --timeout=2m");

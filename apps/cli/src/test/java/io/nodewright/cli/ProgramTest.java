@@ -52,7 +52,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("C4 --version and version --client-only are one line, without a cluster")
+  @DisplayName("--version and version --client-only are one line, without a cluster")
   void versions() {
     Transcript only = program.run(PLUGIN, Map.of(), "version", "--client-only");
     assertEquals(0, only.code(), only::err);
@@ -63,7 +63,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("C28 options that the environment has for other Java programs change nothing")
+  @DisplayName("options that the environment has for other Java programs change nothing")
   void otherOptions() {
     Map<String, String> set =
         Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC", "JDK_JAVA_OPTIONS", "-ea");
@@ -73,7 +73,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("C27 without a runtime of its own, an older Java is one line, no stack trace")
+  @DisplayName("without a runtime of its own, an older Java is one line, no stack trace")
   void olderJava() throws IOException {
     Path java = folder.resolve("jdk-17/bin/java");
     Files.createDirectories(java.getParent());
@@ -86,7 +86,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("C31 kubectl skyhook says its new name once (CD2), and is the same program")
+  @DisplayName("kubectl skyhook says its new name once, and is the same program")
   void legacyName() {
     Transcript ran = program.run("bin/kubectl-skyhook", Map.of(), "pause");
     assertEquals(1, ran.code());
@@ -105,7 +105,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("C28 libraries print nothing, and stdout is the document alone")
+  @DisplayName("libraries print nothing, and stdout is the document alone")
   void streams() {
     cluster.clean().node("gpu1", Map.of("nodeState_" + TUNE, "{bad"));
     Transcript ran = program.run(PLUGIN, cluster.environment(), "node", "status", "-o", "json");
@@ -118,7 +118,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("C26 a question is answered over stdin; a closed one is CE9 and exit 1")
+  @DisplayName("a question is answered over stdin; a closed one is CE9 and exit 1")
   void questions() throws IOException {
     cluster.clean();
     Program.Running asked = program.start(PLUGIN, cluster.environment(), "pause", TUNE);
@@ -136,7 +136,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("C27 Ctrl-C is exit 130; until then --watch shows rows that change, and only those")
+  @DisplayName("Ctrl-C is exit 130; until then --watch shows rows that change, and only those")
   void watch() {
     cluster.clean();
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, STATE));
@@ -229,7 +229,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("C36 the executable that kubectl asks offers live names")
+  @DisplayName("the executable that kubectl asks offers live names")
   void completion() {
     cluster.clean();
     // What has not come in time is not offered: on a busy computer one asks again.
@@ -244,7 +244,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("C33 a 403 names verb and resource, and is not a \"not found\"")
+  @DisplayName("a 403 names verb and resource, and is not a \"not found\"")
   void withoutRights() {
     cluster.clean();
     Map<String, String> guest = cluster.environmentOf("guest");
@@ -272,7 +272,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("C27 without a cluster, with a typo: one line, exit 1, no stack trace")
+  @DisplayName("without a cluster, with a typo: one line, exit 1, no stack trace")
   void oneLine() throws IOException {
     cluster.clean();
     Path nowhere = folder.resolve("nowhere");

@@ -46,7 +46,7 @@ class ResetOnServerTest {
 
   @Test
   @DisplayName(
-      "C10 C11 C12 L96 reset removes the keys of the NodeWright and no other; the cordon stays")
+      "reset removes the keys of the NodeWright and no other; the cordon stays")
   void everyKey() {
     cluster.node(
         "gpu1",
@@ -82,7 +82,7 @@ class ResetOnServerTest {
 
   @Test
   @DisplayName(
-      "C11 the cordon's annotation goes where the NodeWright does not select the node, or is gone")
+      "the cordon's annotation goes where the NodeWright does not select the node, or is gone")
   void cordonOfTheDeselected() {
     cluster.node(
         "off",
@@ -149,7 +149,7 @@ class ResetOnServerTest {
 
   @Test
   @DisplayName(
-      "C13 C14 batches start over, and with reset the order of nodes; --skip-batch-reset does neither")
+      "batches start over, and with reset the order of nodes; --skip-batch-reset does neither")
   void batches() {
     status();
     cluster.run("reset", TUNE, "-y", "--skip-batch-reset");
@@ -173,7 +173,7 @@ class ResetOnServerTest {
   }
 
   @Test
-  @DisplayName("C15 --package goes by version, spares other versions, and never touches batches")
+  @DisplayName("--package goes by version, spares other versions, and never touches batches")
   void onePackage() {
     status();
     cluster.node(
@@ -206,7 +206,7 @@ class ResetOnServerTest {
   }
 
   @Test
-  @DisplayName("C16 a state map that cannot be read does not stop a reset of that node")
+  @DisplayName("a state map that cannot be read does not stop a reset of that node")
   void malformed() {
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, "{not json"));
     assertEquals(0, cluster.run("node", "reset", "gpu1", "--nodewright", TUNE, "-y").code());
@@ -214,7 +214,7 @@ class ResetOnServerTest {
   }
 
   @Test
-  @DisplayName("C23 L95 an uninstall under way is not cut short but with --abandon-uninstall")
+  @DisplayName("an uninstall under way is not cut short but with --abandon-uninstall")
   void guard() {
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, STATE));
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, UNINSTALLING));

@@ -32,7 +32,7 @@ class ResetTest {
   }
 
   @Test
-  @DisplayName("C27 C28 a refused status is an error after the document that tells of the nodes")
+  @DisplayName("a refused status is an error after the document that tells of the nodes")
   void refusedStatus() {
     cluster.answers(
         "GET " + TUNE,
@@ -64,7 +64,7 @@ class ResetTest {
 
   @Test
   @DisplayName(
-      "C27 where one node may not be written the others are, batches stay, and it is exit 1")
+      "where one node may not be written the others are, batches stay, and it is exit 1")
   void refusedNode() {
     String other = NODE.replace("gpu1", "gpu2");
     cluster.answers(
@@ -87,7 +87,7 @@ class ResetTest {
   }
 
   @Test
-  @DisplayName("C7 reset --package goes on, with CW2, where the NodeWright cannot be read")
+  @DisplayName("reset --package goes on, with CW2, where the NodeWright cannot be read")
   void unreadable() {
     cluster.refuses("GET " + TUNE, 403, "you may not");
     Transcript ran = cluster.run("reset", "tune", "--package", "grub", "-y");

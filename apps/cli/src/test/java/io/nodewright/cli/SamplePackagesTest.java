@@ -101,7 +101,7 @@ class SamplePackagesTest {
                 "schedule=@hourly")));
   }
 
-  @ParameterizedTest(name = "A104 A105 {0}: all its stages work, and uninstall leaves nothing")
+  @ParameterizedTest(name = "{0}: all its stages work, and uninstall leaves nothing")
   @MethodSource("lives")
   void life(Life life) throws IOException {
     List<String> words =
@@ -139,7 +139,7 @@ class SamplePackagesTest {
   }
 
   @Test
-  @DisplayName("A103 no sample has anything wrong")
+  @DisplayName("no sample has anything wrong")
   void valid() throws IOException {
     try (Stream<Path> samples = Files.list(SAMPLES)) {
       List<Path> folders = samples.filter(Files::isDirectory).sorted().toList();

@@ -43,7 +43,7 @@ class StoryOnServerTest {
   }
 
   @Test
-  @DisplayName("C21 C28 C29 tables and documents are those of the golden file")
+  @DisplayName("tables and documents are those of the golden file")
   void tables() {
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, "{}", "runtimeRequiredCordon", "true"));
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE, "status_" + TUNE, "in_progress"));
@@ -80,7 +80,7 @@ class StoryOnServerTest {
   }
 
   @Test
-  @DisplayName("C28 events are told oldest first, of one object or of all, and others' are not")
+  @DisplayName("events are told oldest first, of one object or of all, and others' are not")
   void events() {
     event(
         "one",
@@ -122,7 +122,7 @@ class StoryOnServerTest {
 
   @Test
   @DisplayName(
-      "C27 wait ends with the status, with its bound as an error, or with a name that is not there")
+      "wait ends with the status, with its bound as an error, or with a name that is not there")
   void waiting() {
     publish("in_progress");
     Transcript late = cluster.run("wait", TUNE, "--timeout", "1s");
@@ -146,7 +146,7 @@ class StoryOnServerTest {
 
   @Test
   @DisplayName(
-      "C4 explain says that nothing moves without an operator, and knows nodes and NodeWrights")
+      "explain says that nothing moves without an operator, and knows nodes and NodeWrights")
   void explain() {
     cluster.node("gpu1", Map.of());
     Transcript ran = cluster.run("explain", "gpu1");
@@ -164,7 +164,7 @@ class StoryOnServerTest {
 
   @Test
   @DisplayName(
-      "C12 C32 no command touches a legacy key or object, a spec or a cordon, or asks for one")
+      "no command touches a legacy key or object, a spec or a cordon, or asks for one")
   void legacyIsLeftAlone() {
     Map<String, String> ours = Map.of("nodeState_" + TUNE, STATE, "cordon_" + TUNE, "true");
     cluster.node("gpu1", ours);
@@ -223,7 +223,7 @@ class StoryOnServerTest {
 
   @Test
   @DisplayName(
-      "C37 an upstream operator's record is read, and what we write has its members and no others")
+      "an upstream operator's record is read, and what we write has its members and no others")
   void interoperates() {
     cluster.node(
         "gpu1",

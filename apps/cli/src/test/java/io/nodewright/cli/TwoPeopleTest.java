@@ -53,7 +53,7 @@ class TwoPeopleTest {
 
   @Test
   @DisplayName(
-      "C19 two loops of update-state, reset and rerun beside a rollout: no lost update, no record"
+      "two loops of update-state, reset and rerun beside a rollout: no lost update, no record"
           + " that cannot be read")
   void beside() throws InterruptedException, ExecutionException {
     try (LiveCluster cluster =

@@ -70,7 +70,7 @@ class WaysTest {
   }
 
   @Test
-  @DisplayName("C27 a proxy that is away or none at all is one line that names it")
+  @DisplayName("a proxy that is away or none at all is one line that names it")
   void noProxy() throws IOException {
     Transcript away = run(Map.of(), file("a", SERVER, "http://" + RefusingPort.ADDRESS));
     assertEquals(1, away.code());

@@ -21,7 +21,7 @@ class WordsTest {
 
   @Test
   @DisplayName(
-      "C24 a pattern matches whole names, an exact name first; look-around is refused (CE6)")
+      "a pattern matches whole names, an exact name first; look-around is refused")
   void patterns() {
     Set<String> nodes = new TreeSet<>(Set.of("worker-1", "worker-10", "gpu1", "gpu2"));
     assertEquals(Set.of("worker-1"), new NodePatterns(List.of("worker-1")).choose(nodes).names());
@@ -39,7 +39,7 @@ class WordsTest {
 
   @Test
   @DisplayName(
-      "C29 cells are padded to the widest, two spaces apart, none at a line's end; - for empty")
+      "cells are padded to the widest, two spaces apart, none at a line's end; - for empty")
   void table() {
     Table table = new Table(List.of("A", "LONG", "B"));
     table.add(List.of("wide cell", "", "x"));
@@ -54,7 +54,7 @@ class WordsTest {
   }
 
   @Test
-  @DisplayName("C2 a flag's value before the command may be the name of a command")
+  @DisplayName("a flag's value before the command may be the name of a command")
   void valueLikeACommand() {
     for (String value : List.of("node", "version", "package", "list")) {
       Transcript ran = Transcript.of(NOWHERE, "-n", value, "version", "--client-only");
@@ -67,7 +67,7 @@ class WordsTest {
   }
 
   @Test
-  @DisplayName("C2 short flags take their value attached and stand together, as in kubectl")
+  @DisplayName("short flags take their value attached and stand together, as in kubectl")
   void shortFlags() {
     Transcript apart = Transcript.of(NOWHERE, "version", "--client-only", "-o", "json", "-v");
     assertTrue(apart.out().startsWith("{"), apart::err);
@@ -76,7 +76,7 @@ class WordsTest {
   }
 
   @Test
-  @DisplayName("C27 a name that is empty, as by a variable that is not set, is no name for all")
+  @DisplayName("a name that is empty, as by a variable that is not set, is no name for all")
   void emptyName() {
     for (String command : List.of("resume", "reset", "explain", "wait")) {
       Transcript ran = Transcript.of(NOWHERE, command, "");
@@ -92,7 +92,7 @@ class WordsTest {
 
   @Test
   @DisplayName(
-      "C1 every command of the contract has its flags in its help, an example, and help equals"
+      "every command of the contract has its flags in its help, an example, and help equals"
           + " --help")
   void help() {
     Map<String, List<String>> flags =
@@ -144,7 +144,7 @@ class WordsTest {
   }
 
   @Test
-  @DisplayName("C27 wrong words are one line, the usage line, and exit 1")
+  @DisplayName("wrong words are one line, the usage line, and exit 1")
   void wrongWords() {
     Transcript unknown = Transcript.of(NOWHERE, "frobnicate");
     assertEquals(1, unknown.code());
@@ -163,7 +163,7 @@ class WordsTest {
   }
 
   @Test
-  @DisplayName("C1 C27 help and wrong words are those of the golden files")
+  @DisplayName("help and wrong words are those of the golden files")
   void golden() {
     GoldenText help = new GoldenText();
     for (String command :

@@ -23,7 +23,7 @@ class ClusterVersionTest {
     server.close();
   }
 
-  @ParameterizedTest(name = "O36 Kubernetes 1.{0}: {1} warnings with {2} losses")
+  @ParameterizedTest(name = "Kubernetes 1.{0}: {1} warnings with {2} losses")
   @CsvSource({"34, 0, 0", "31, 0, 0", "30, 1, 1", "30+, 1, 1", "28, 1, 2", "25, 1, 4", "20, 1, 7"})
   void warnsOnce(String minor, int warnings, int losses) {
     JsonLogs.install(LogLevel.INFO, written);

@@ -25,7 +25,7 @@ class OperatorStartTest {
     server.close();
   }
 
-  @ParameterizedTest(name = "O4 O5 with {0}={1} it ends with 1 and has asked the cluster nothing")
+  @ParameterizedTest(name = "with {0}={1} it ends with 1 and has asked the cluster nothing")
   @CsvSource({
     "JOB_TTL_SUCCEEDED, 59s",
     "RUNTIME_REQUIRED_TAINT, a/b/c=d:NoSchedule",

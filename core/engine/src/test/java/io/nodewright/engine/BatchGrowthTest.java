@@ -36,19 +36,19 @@ class BatchGrowthTest {
   static Stream<Arguments> sizes() {
     Strategy twofold = new Strategy.Exponential(1, 2, Thresholds.DEFAULTS);
     return Stream.of(
-        arguments("R30 exponential growth ends at the population", twofold, 32, false, 10, 40, 40),
+        arguments("exponential growth ends at the population", twofold, 32, false, 10, 40, 40),
         arguments(
-            "R31 linear shrinks to no less than one",
+            "linear shrinks to no less than one",
             new Strategy.Linear(1, 3, Thresholds.DEFAULTS),
             2,
             true,
             10,
             40,
             1),
-        arguments("R32 exponential halves, rounded down", twofold, 5, true, 10, 40, 2),
-        arguments("R33 past the safety limit it grows all the same", twofold, 5, true, 60, 40, 10),
+        arguments("exponential halves, rounded down", twofold, 5, true, 10, 40, 2),
+        arguments("past the safety limit it grows all the same", twofold, 5, true, 60, 40, 10),
         arguments(
-            "R34 fixed stays as it is",
+            "fixed stays as it is",
             new Strategy.Fixed(5, Thresholds.DEFAULTS),
             5,
             true,

@@ -42,7 +42,7 @@ class ConfigGateTest {
   static Stream<Arguments> opening() {
     return Row.table(
         row(
-            "L24 LC4 a changed key of a done package goes out and config runs",
+            "a changed key of a done package goes out and config runs",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2")).settle();
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
@@ -51,7 +51,7 @@ class ConfigGateTest {
               assertEquals(Map.of("p", List.of("a")), fleet.published("nw").configUpdates());
             }),
         row(
-            "L25 LO6 when it is done everywhere the changed keys are forgotten",
+            "when it is done everywhere the changed keys are forgotten",
             () -> {
               TestFleet fleet = done("n1", "n2").edit("nw", nw("2")).settle();
               fleet.complete("n1", "p").settle();
@@ -63,7 +63,7 @@ class ConfigGateTest {
               assertEquals(2, fleet.published("nw").observedGeneration());
             }),
         row(
-            "L31 the gate opens when the second node is done",
+            "the gate opens when the second node is done",
             () -> {
               TestFleet fleet = halfDone().edit("nw", nw("2")).settle();
               fleet.complete("n2", "p").settle();
@@ -72,7 +72,7 @@ class ConfigGateTest {
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
             }),
         row(
-            "LC3 a node that fails at config opens the gate, and others that run start over",
+            "a node that fails at config opens the gate, and others that run start over",
             () -> {
               TestFleet fleet = failingAtConfig();
               String before = fleet.job("n2", "p").orElseThrow().uid();
@@ -82,7 +82,7 @@ class ConfigGateTest {
               assertFalse(before.equals(fleet.job("n2", "p").orElseThrow().uid()));
             }),
         row(
-            "L33 of nodes at apply nothing is reset and no Job goes",
+            "of nodes at apply nothing is reset and no Job goes",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1")).settle();
               String before = fleet.job("n2", "p").orElseThrow().uid();
@@ -94,7 +94,7 @@ class ConfigGateTest {
               assertEquals(before, fleet.job("n2", "p").orElseThrow().uid());
             }),
         row(
-            "LC3 a stage that is timed out at config leaves that with the change",
+            "a stage that is timed out at config leaves that with the change",
             () -> {
               TestFleet fleet = done("n1");
               fleet.entry("n1", "nw", P, Stage.CONFIG, StageState.IN_PROGRESS).settle();
@@ -106,7 +106,7 @@ class ConfigGateTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "LC7 without a node in scope the data is replaced at once",
+            "without a node in scope the data is replaced at once",
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw("1")).settle();
               fleet.edit("nw", nw("2")).settle();
@@ -114,7 +114,7 @@ class ConfigGateTest {
               assertEquals(Map.of(), fleet.published("nw").configUpdates());
             }),
         row(
-            "LO1 removed and added keys are changes too",
+            "removed and added keys are changes too",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -142,7 +142,7 @@ class ConfigGateTest {
                   fleet.published("nw").configUpdates());
             }),
         row(
-            "L37 a first configMap at the same version is an ordinary change",
+            "a first configMap at the same version is an ordinary change",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -161,7 +161,7 @@ class ConfigGateTest {
   static Stream<Arguments> closed() {
     return Row.table(
         row(
-            "L30 LC5 LX11 while a node is not done the change is held, and that is said",
+            "while a node is not done the change is held, and that is said",
             () -> {
               TestFleet fleet = halfDone().edit("nw", nw("2"));
               fleet.pass("nw");
@@ -191,7 +191,7 @@ class ConfigGateTest {
                       .count());
             }),
         row(
-            "L34 a failure at apply does not open the gate",
+            "a failure at apply does not open the gate",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.failAttempt("n1", "p").settle();
@@ -201,7 +201,7 @@ class ConfigGateTest {
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
             }),
         row(
-            "L35 LC1 while paused it is held, and goes out after the resume",
+            "while paused it is held, and goes out after the resume",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2").paused()).settle();
               assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
@@ -210,14 +210,14 @@ class ConfigGateTest {
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
             }),
         row(
-            "LC1 while disabled it is held, and the generation is not said to be reached",
+            "while disabled it is held, and the generation is not said to be reached",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2").disabled()).settle();
               assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
               assertEquals(1, fleet.published("nw").observedGeneration());
             }),
         row(
-            "L36 LC2 while the package is being uninstalled on a node it is held on all",
+            "while the package is being uninstalled on a node it is held on all",
             () -> {
               TestFleet fleet = done("n1", "n2");
               fleet
@@ -228,7 +228,7 @@ class ConfigGateTest {
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "LC5 data that no ConfigMap can hold is held before any node is set back",
+            "data that no ConfigMap can hold is held before any node is set back",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("x".repeat(1024 * 1024 + 1))).settle();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
@@ -236,7 +236,7 @@ class ConfigGateTest {
               assertEquals("CONFIG_CHANGE_HELD", fleet.verdict("", "p"));
             }),
         row(
-            "LC6 while a record cannot be read it is held on all",
+            "while a record cannot be read it is held on all",
             () -> {
               TestFleet fleet = done("n1", "n2");
               NodeState good = fleet.view("n2").record("nw").state();
@@ -263,7 +263,7 @@ class ConfigGateTest {
               assertEquals("config", fleet.settle().running("n1", "p"));
             }),
         row(
-            "LO5 stopped after any write, the change ends the same",
+            "stopped after any write, the change ends the same",
             () ->
                 IntStream.range(0, 40)
                     .forEach(
@@ -278,7 +278,7 @@ class ConfigGateTest {
                               "2", ranConfigWith(fleet, "n1"), () -> "killed after " + writes);
                         })),
         row(
-            "LO5 stopped after any write of the erroring branch, the change ends the same",
+            "stopped after any write of the erroring branch, the change ends the same",
             () ->
                 IntStream.range(0, 40)
                     .forEach(
@@ -292,7 +292,7 @@ class ConfigGateTest {
                               "2", ranConfigWith(fleet, "n1"), () -> "killed after " + writes);
                         })),
         row(
-            "LX11 what a Job of the old data comes to during the change counts for nothing",
+            "what a Job of the old data comes to during the change counts for nothing",
             () -> {
               TestFleet fleet = failingAtConfig().edit("nw", nw("2"));
               fleet.pass("nw"); // delivered
@@ -306,7 +306,7 @@ class ConfigGateTest {
   static Stream<Arguments> changesMidway() {
     return Row.table(
         row(
-            "LO2 an edit half-way joins, with its keys",
+            "an edit half-way joins, with its keys",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2"));
               passes(fleet, 2);
@@ -316,7 +316,7 @@ class ConfigGateTest {
               assertEquals("3", ranConfigWith(fleet, "n1"));
             }),
         row(
-            "LC5 a second change of the same key waits for the first to be done",
+            "a second change of the same key waits for the first to be done",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2")).settle();
               fleet.edit("nw", nw("3")).settle();
@@ -326,7 +326,7 @@ class ConfigGateTest {
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "LC3 a second change joins where the first one fails",
+            "a second change joins where the first one fails",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2")).settle();
               fleet.failAttempt("n1", "p").settle();
@@ -354,7 +354,7 @@ class ConfigGateTest {
               assertEquals("2", ranConfigWith(fleet.record("n2", "nw", good).runToTheEnd(), "n2"));
             }),
         row(
-            "LO3 a node that joins half-way with a done record is set back too",
+            "a node that joins half-way with a done record is set back too",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -379,7 +379,7 @@ class ConfigGateTest {
               assertEquals("none", fleet.runToTheEnd().at("n1", "nw", P));
             }),
         row(
-            "LF5 deleted half-way the change is left and the package uninstalled",
+            "deleted half-way the change is left and the package uninstalled",
             () -> {
               TestFleet fleet = enabled(false, "1").runToTheEnd();
               fleet.edit("nw", nwEnabled(false, "2"));
@@ -389,7 +389,7 @@ class ConfigGateTest {
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
-            "LO5 another version half-way: its own data at once, the change is forgotten",
+            "another version half-way: its own data at once, the change is forgotten",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2"));
               passes(fleet, 3);
@@ -402,7 +402,7 @@ class ConfigGateTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "LO5 the package removed half-way: the change is forgotten with it",
+            "the package removed half-way: the change is forgotten with it",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2"));
               passes(fleet, 2);
@@ -413,7 +413,7 @@ class ConfigGateTest {
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
             }),
         row(
-            "LO5 taken back half-way, the mark goes and all is as before",
+            "taken back half-way, the mark goes and all is as before",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2"));
               passes(fleet, 2);
@@ -428,14 +428,14 @@ class ConfigGateTest {
   static Stream<Arguments> special() {
     return Row.table(
         row(
-            "L38 a ConfigMap deleted by hand comes back with the wanted data and no stage runs",
+            "a ConfigMap deleted by hand comes back with the wanted data and no stage runs",
             () -> {
               TestFleet fleet = done("n1").loseConfigMaps().settle();
               assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "L38 one that came back from a backup without its owner is adopted, and gets the wanted data",
+            "one that came back from a backup without its owner is adopted, and gets the wanted data",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -447,7 +447,7 @@ class ConfigGateTest {
               assertEquals(List.of(), events(fleet, "ConfigNotKnown"));
             }),
         row(
-            "L40 without a digest, a package added again counts as done, and that its config is not known is said",
+            "without a digest, a package added again counts as done, and that its config is not known is said",
             () -> {
               TestFleet fleet =
                   done("n1", "n2")
@@ -466,7 +466,7 @@ class ConfigGateTest {
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
             }),
         row(
-            "L40 it is said, too, of nodes that a list had hidden when the ConfigMap was made",
+            "it is said, too, of nodes that a list had hidden when the ConfigMap was made",
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw("1")).settle();
               assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
@@ -481,7 +481,7 @@ class ConfigGateTest {
               assertEquals(List.of(), events(fleet, "ConfigNotKnown"));
             }),
         row(
-            "L40 but not of the only node when it is selected again: its ConfigMap was there all the time",
+            "but not of the only node when it is selected again: its ConfigMap was there all the time",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -494,7 +494,7 @@ class ConfigGateTest {
               assertEquals(List.of(), events(fleet, "ConfigNotKnown"));
             }),
         row(
-            "L41 of a node where it is not done nothing is said: config runs there anyway",
+            "of a node where it is not done nothing is said: config runs there anyway",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.complete("n1", "p").settle();
@@ -505,7 +505,7 @@ class ConfigGateTest {
               assertEquals("config", fleet.running("n1", "p"));
             }),
         row(
-            "L38 a config stage that runs while its ConfigMap goes may have begun with the old one",
+            "a config stage that runs while its ConfigMap goes may have begun with the old one",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.complete("n1", "p").settle();
@@ -516,7 +516,7 @@ class ConfigGateTest {
               assertEquals("config", fleet.running("n1", "p"));
             }),
         row(
-            "L38 one that has ended, and is not recorded yet, ran with the old one",
+            "one that has ended, and is not recorded yet, ran with the old one",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.complete("n1", "p").settle().complete("n1", "p");
@@ -524,7 +524,7 @@ class ConfigGateTest {
               assertEquals(1, events(fleet, "ConfigNotKnown").size());
             }),
         row(
-            "L38 a config stage runs on while its ConfigMap is not seen, with a change held",
+            "a config stage runs on while its ConfigMap is not seen, with a change held",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.complete("n1", "p").settle();
@@ -556,7 +556,7 @@ class ConfigGateTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "J48 a key added through the gate replaces a Job that runs",
+            "a key added through the gate replaces a Job that runs",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1")).settle();
               String before = fleet.job("n2", "p").orElseThrow().uid();
@@ -569,7 +569,7 @@ class ConfigGateTest {
                   List.copyOf(fleet.built("n2", "p", Stage.APPLY).orElseThrow().configKeys()));
             }),
         row(
-            "L26 LD5 a changed key with an interrupt runs config, the interrupt and what follows it",
+            "a changed key with an interrupt runs config, the interrupt and what follows it",
             () -> {
               TestFleet fleet = interrupting("1").runToTheEnd();
               fleet.edit("nw", nwInterrupting("2")).runToTheEnd();
@@ -578,7 +578,7 @@ class ConfigGateTest {
               assertEquals(Map.of(), fleet.published("nw").configUpdates());
             }),
         row(
-            "LC4 LD4 where the package is uninstalled it holds nothing, and is installed with new data",
+            "where the package is uninstalled it holds nothing, and is installed with new data",
             () -> {
               TestFleet fleet = enabled(false, "1").runToTheEnd();
               fleet.edit("nw", nwEnabled(true, "1")).runToTheEnd();
@@ -589,7 +589,7 @@ class ConfigGateTest {
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "LC5 configInterrupts edited alone run nothing",
+            "configInterrupts edited alone run nothing",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nwInterrupting("1"));
               assertTrue(fleet.settle().nodesAtWork().isEmpty());

@@ -290,7 +290,7 @@ class DisturbanceMatrixTest {
   static Stream<Arguments> told() {
     return Row.table(
         row(
-            "J37 a pull that fails after a failure is told too, once per Job and image",
+            "a pull that fails after a failure is told too, once per Job and image",
             () -> {
               TestFleet fleet = applying().failAttempt("n1", "p").settle();
               fleet.waiting("n1", "p", "ImagePullBackOff").pass("nw");
@@ -300,7 +300,7 @@ class DisturbanceMatrixTest {
               assertEquals(0, events(fleet, "Apply").size(), "the same image");
             }),
         row(
-            "J23 a stage that failed for good is told once",
+            "a stage that failed for good is told once",
             () -> {
               TestFleet fleet = applying().failAttempt("n1", "p").settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").pass("nw");
@@ -311,7 +311,7 @@ class DisturbanceMatrixTest {
               }
             }),
         row(
-            "J42 a Job that was just resumed is not told as one without Pods",
+            "a Job that was just resumed is not told as one without Pods",
             () -> {
               TestFleet fleet = applying().edit("nw", nw().paused()).settle();
               fleet.wait(Duration.ofHours(1)).edit("nw", nw()).settle();

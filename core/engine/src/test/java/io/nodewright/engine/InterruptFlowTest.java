@@ -55,7 +55,7 @@ class InterruptFlowTest {
   static Stream<Arguments> flow() {
     return Row.table(
         row(
-            "L8 after config the interrupt Job runs, and its interrupt stays owed meanwhile",
+            "after config the interrupt Job runs, and its interrupt stays owed meanwhile",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               assertEquals("interrupt/in_progress", fleet.at("n1", "nw", A));
@@ -65,7 +65,7 @@ class InterruptFlowTest {
               assertEquals(-1, job.allowance());
             }),
         row(
-            "L9 I57 its end clears what is owed",
+            "its end clears what is owed",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a")).complete("n1", "a");
               fleet.pass("nw");
@@ -76,7 +76,7 @@ class InterruptFlowTest {
                   fleet.events("InterruptCompleted"));
             }),
         row(
-            "L10 then post-interrupt completes the node, and it is given back",
+            "then post-interrupt completes the node, and it is given back",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a")).complete("n1", "a").settle();
               assertEquals("post-interrupt", fleet.running("n1", "a"));
@@ -86,13 +86,13 @@ class InterruptFlowTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "L10 the second pass after the end writes nothing",
+            "the second pass after the end writes nothing",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"), services("b", "cron")).runToTheEnd();
               assertTrue(fleet.pass("nw").quiet());
             }),
         row(
-            "IE13 the start is told once, with the Job's name",
+            "the start is told once, with the Job's name",
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"), services("b", "cron"));
               fleet.settleUntil(() -> !fleet.events("InterruptStarted").isEmpty());
@@ -103,7 +103,7 @@ class InterruptFlowTest {
               assertEquals(List.of(), fleet.events("InterruptStarted"));
             }),
         row(
-            "L104 I60 a node that is not ready during its reboot keeps its slot",
+            "a node that is not ready during its reboot keeps its slot",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet.taint(
@@ -114,7 +114,7 @@ class InterruptFlowTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "I67 an edit of the services alone touches no Job",
+            "an edit of the services alone touches no Job",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"));
               String before = fleet.job("n1", "a").orElseThrow().uid();
@@ -122,7 +122,7 @@ class InterruptFlowTest {
               assertEquals(before, fleet.job("n1", "a").orElseThrow().uid());
             }),
         row(
-            "I64 J41 the allowance is fixed with the Job",
+            "the allowance is fixed with the Job",
             () ->
                 assertEquals(
                     3,
@@ -131,7 +131,7 @@ class InterruptFlowTest {
                         .orElseThrow()
                         .restartAllowance())),
         row(
-            "I75 a pause suspends the interrupt, and the end of the pause resumes it",
+            "a pause suspends the interrupt, and the end of the pause resumes it",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet.edit("nw", aNodeWright("nw").with(reboot("a")).paused()).settle();
@@ -141,7 +141,7 @@ class InterruptFlowTest {
               assertFalse(fleet.job("n1", "a").orElseThrow().suspended());
             }),
         row(
-            "I75 I81 after a pause the node is made quiet again before the interrupt goes on",
+            "after a pause the node is made quiet again before the interrupt goes on",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet.edit("nw", aNodeWright("nw").with(reboot("a")).paused()).settle();
@@ -157,7 +157,7 @@ class InterruptFlowTest {
               assertFalse(fleet.job("n1", "a").orElseThrow().suspended());
             }),
         row(
-            "LX5 nothing begins beside an interrupt that goes on after a pause, and it waits for others",
+            "nothing begins beside an interrupt that goes on after a pause, and it waits for others",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet
@@ -177,7 +177,7 @@ class InterruptFlowTest {
   static Stream<Arguments> merging() {
     return Row.table(
         row(
-            "L74 I48 LM6 one Job for both; the other one is skipped in the same write",
+            "one Job for both; the other one is skipped in the same write",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               assertEquals("interrupt/in_progress", fleet.at("n1", "nw", A));
@@ -188,7 +188,7 @@ class InterruptFlowTest {
               assertEquals(1, fleet.jobs().stream().filter(job -> job.unfinished()).count());
             }),
         row(
-            "LX6 skipped stands at the interrupt alone, from the first stage to the last",
+            "skipped stands at the interrupt alone, from the first stage to the last",
             () -> {
               TestFleet fleet = fleet(services("a", "cron"), services("b", "containerd"));
               SortedSet<String> seen = new TreeSet<>();
@@ -207,7 +207,7 @@ class InterruptFlowTest {
                   seen.stream().filter(at -> at.endsWith("/skipped")).toList());
             }),
         row(
-            "L75 I54 both have it behind them, and each runs its own post-interrupt",
+            "both have it behind them, and each runs its own post-interrupt",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               fleet.complete("n1", "a").settle();
@@ -215,7 +215,7 @@ class InterruptFlowTest {
               assertEquals("post-interrupt", fleet.running("n1", "b"));
             }),
         row(
-            "L76 I49 one reboot for a reboot and a service",
+            "one reboot for a reboot and a service",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), reboot("b"));
               assertEquals("interrupt/skipped", fleet.at("n1", "nw", A));
@@ -224,7 +224,7 @@ class InterruptFlowTest {
                   fleet.interruptJob("n1", "b").orElseThrow().interrupt());
             }),
         row(
-            "I56 what is merged for one node does not change the spec",
+            "what is merged for one node does not change the spec",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               assertEquals(
@@ -232,7 +232,7 @@ class InterruptFlowTest {
                   fleet.nodeWright("nw").spec().packages().values().iterator().next().interrupt());
             }),
         row(
-            "L79 I52 LM8 a dependent is not part of it and has its own later",
+            "a dependent is not part of it and has its own later",
             () -> {
               TestFleet fleet =
                   atInterrupt(reboot("a"), services("c", "cron").dependsOn("a", "1.0.0"));
@@ -245,7 +245,7 @@ class InterruptFlowTest {
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", "c|1.0.0"));
             }),
         row(
-            "L82 J56 I53 LX5 another NodeWright's Job ends first",
+            "another NodeWright's Job ends first",
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"));
               fleet.foreignJob("n1", "other").settle();
@@ -255,7 +255,7 @@ class InterruptFlowTest {
               assertEquals("interrupt", fleet.running("n1", "a"));
             }),
         row(
-            "I3 before the interrupt is recorded, the pods of the node are listed anew",
+            "before the interrupt is recorded, the pods of the node are listed anew",
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"));
               fleet.pods().add(aPod("done").finished());
@@ -284,7 +284,7 @@ class InterruptFlowTest {
                       .toList());
             }),
         row(
-            "L81 LM9 no stage of another package starts while the interrupt runs",
+            "no stage of another package starts while the interrupt runs",
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"), aPackage("d", "1.0.0"));
               fleet.settle();
@@ -297,7 +297,7 @@ class InterruptFlowTest {
               assertEquals("config", fleet.running("n1", "d"));
             }),
         row(
-            "I53 the interrupt waits for the running Job of a package without one",
+            "the interrupt waits for the running Job of a package without one",
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"), aPackage("d", "1.0.0")).settle();
               assertEquals("apply", fleet.running("n1", "d"));
@@ -308,7 +308,7 @@ class InterruptFlowTest {
   static Stream<Arguments> stragglers() {
     return Row.table(
         row(
-            "L77 I50 a member that is not as far is waited for",
+            "a member that is not as far is waited for",
             () -> {
               TestFleet fleet = fleet(reboot("a"), services("b", "cron")).settle();
               fleet.complete("n1", "a").settle().complete("n1", "a").settle();
@@ -318,7 +318,7 @@ class InterruptFlowTest {
               assertEquals("WAITS_FOR_INTERRUPT", fleet.verdict("n1", "a"));
             }),
         row(
-            "I50 also while it fails and is retried",
+            "also while it fails and is retried",
             () -> {
               TestFleet fleet = fleet(reboot("a"), services("b", "cron")).settle();
               fleet.complete("n1", "a").settle().complete("n1", "a");
@@ -326,7 +326,7 @@ class InterruptFlowTest {
               assertEquals("none", fleet.running("n1", "a"));
             }),
         row(
-            "L78 I51 LM2 one that failed for good is not",
+            "one that failed for good is not",
             () -> {
               TestFleet fleet = fleet(reboot("a"), services("b", "cron")).settle();
               fleet.complete("n1", "a").settle().complete("n1", "a").settle();
@@ -335,7 +335,7 @@ class InterruptFlowTest {
               assertEquals("apply/erroring", fleet.at("n1", "nw", B));
             }),
         row(
-            "I53 serial: a package that waits for its interrupt leaves its turn to others",
+            "serial: a package that waits for its interrupt leaves its turn to others",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -353,7 +353,7 @@ class InterruptFlowTest {
   static Stream<Arguments> failing() {
     return Row.table(
         row(
-            "L72 I62 J40 JI8 at the fourth failed run the Job is ended, once, and both are told",
+            "at the fourth failed run the Job is ended, once, and both are told",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "gone.service"));
               fleet.interruptPod("n1", "a", 3, BACK_OFF, "Unit gone.service not found");
@@ -373,7 +373,7 @@ class InterruptFlowTest {
               assertTrue(fleet.message("n1", "a").contains("Unit gone.service not found"));
             }),
         row(
-            "J38 L73 before that it shows on the package alone",
+            "before that it shows on the package alone",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.interruptPod("n1", "a", 2, BACK_OFF, "no").settle();
@@ -383,7 +383,7 @@ class InterruptFlowTest {
               assertTrue(fleet.job("n1", "a").isPresent());
             }),
         row(
-            "L73 I59 I61 a failing reboot is bounded by its deadline alone",
+            "a failing reboot is bounded by its deadline alone",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet.interruptPod("n1", "a", 40, BACK_OFF, "still up").settle();
@@ -391,7 +391,7 @@ class InterruptFlowTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "I60 IE5 its deadline makes the node err",
+            "its deadline makes the node err",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a").stageTimeout(Duration.ofMinutes(20)));
               assertEquals(
@@ -406,7 +406,7 @@ class InterruptFlowTest {
               assertEquals("cordoned by nw", fleet.cordon("n1"));
             }),
         row(
-            "LW5 a Job that cannot end since its node never comes back counts as failed after two minutes",
+            "a Job that cannot end since its node never comes back counts as failed after two minutes",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a")).failing("n1", "a").settle();
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
@@ -428,7 +428,7 @@ class InterruptFlowTest {
                   fleet.verdictOf("n1", "a").orElseThrow().release());
             }),
         row(
-            "I66 JI11 deleted by hand the failed Job comes back with a full budget",
+            "deleted by hand the failed Job comes back with a full budget",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.interruptPod("n1", "a", 3, BACK_OFF, "no").settle();
@@ -438,7 +438,7 @@ class InterruptFlowTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "LM12 while the host failed for good the others stay skipped, and its retry satisfies them",
+            "while the host failed for good the others stay skipped, and its retry satisfies them",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"), services("b", "y"));
               fleet.interruptPod("n1", "a", 3, BACK_OFF, "no").settle();
@@ -450,7 +450,7 @@ class InterruptFlowTest {
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", B));
             }),
         row(
-            "LM12 LF5 in a deletion, too, and what goes on from there is said",
+            "in a deletion, too, and what goes on from there is said",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"), going("b"));
               fleet.interruptPod("n1", "a", 3, BACK_OFF, "Unit x not found").settle();
@@ -467,7 +467,7 @@ class InterruptFlowTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "I65 JI10 on a node whose record cannot be read nothing is judged",
+            "on a node whose record cannot be read nothing is judged",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               NodeState before = fleet.view("n1").record("nw").state();
@@ -479,7 +479,7 @@ class InterruptFlowTest {
               assertFalse(fleet.job("n1", "a").isPresent());
             }),
         row(
-            "I68 a version bumped meanwhile ends the Job and starts the upgrade under the same cordon",
+            "a version bumped meanwhile ends the Job and starts the upgrade under the same cordon",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.interruptPod("n1", "a", 1, BACK_OFF, "no").settle();
@@ -494,7 +494,7 @@ class InterruptFlowTest {
   static Stream<Arguments> podsThatDoNotStart() {
     return Row.table(
         row(
-            "J37 an image of the interrupt that cannot be pulled is told once, and its verdict says so",
+            "an image of the interrupt that cannot be pulled is told once, and its verdict says so",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet.interruptPod("n1", "a", 0, notStarted("ImagePullBackOff"), "").pass("nw");
@@ -509,7 +509,7 @@ class InterruptFlowTest {
               assertTrue(fleet.settle().pass("nw").quiet(), "told once");
             }),
         row(
-            "J37 so is one of the interrupt after an uninstall",
+            "so is one of the interrupt after an uninstall",
             () -> {
               TestFleet fleet = uninstalled();
               fleet.interruptPod("n1", "a", 0, notStarted("ErrImageNeverPull"), "").pass("nw");
@@ -518,7 +518,7 @@ class InterruptFlowTest {
               assertTrue(fleet.settle().pass("nw").quiet(), "told once");
             }),
         row(
-            "J37 after a failure the verdict counts that, too",
+            "after a failure the verdict counts that, too",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.interruptPod("n1", "a", 1, BACK_OFF, "no").settle();
@@ -555,7 +555,7 @@ class InterruptFlowTest {
   static Stream<Arguments> repairs() {
     return Row.table(
         row(
-            "L80 LM11 the host leaves the spec: its Job goes and another hosts",
+            "the host leaves the spec: its Job goes and another hosts",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               fleet.edit("nw", aNodeWright("nw").with(services("b", "containerd"))).settle();
@@ -566,7 +566,7 @@ class InterruptFlowTest {
                   fleet.interruptJob("n1", "b").orElseThrow().interrupt().services());
             }),
         row(
-            "I55 LW4 killed between the record and the mark, the Job is only marked",
+            "killed between the record and the mark, the Job is only marked",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               fleet.complete("n1", "a");
@@ -578,7 +578,7 @@ class InterruptFlowTest {
               assertFalse(fleet.at("n1", "nw", A).startsWith("interrupt/in_progress"));
             }),
         row(
-            "LM10 a sibling that was left skipped is promoted by the Job that covered it",
+            "a sibling that was left skipped is promoted by the Job that covered it",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               fleet.complete("n1", "a");
@@ -588,7 +588,7 @@ class InterruptFlowTest {
               assertEquals("interrupt/complete", fleet.at("n1", "nw", B));
             }),
         row(
-            "LM10 and without any Job the skipped ones choose a host among themselves",
+            "and without any Job the skipped ones choose a host among themselves",
             () -> {
               TestFleet fleet = fleet(services("a", "cron"), services("b", "x"));
               fleet
@@ -599,7 +599,7 @@ class InterruptFlowTest {
               assertEquals("interrupt/skipped", fleet.at("n1", "nw", B));
             }),
         row(
-            "L94 a rerun of the interrupt drains the node and runs it",
+            "a rerun of the interrupt drains the node and runs it",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a")).runToTheEnd();
               fleet.pods().add(aPod("web"));
@@ -609,7 +609,7 @@ class InterruptFlowTest {
               assertEquals("interrupt", fleet.settle().running("n1", "a"));
             }),
         row(
-            "LM10 an interrupt that left the spec is over when no Job stands for it",
+            "an interrupt that left the spec is over when no Job stands for it",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet.edit("nw", aNodeWright("nw").with(aPackage("a", "1.0.0")));
@@ -617,7 +617,7 @@ class InterruptFlowTest {
               assertEquals("post-interrupt", fleet.running("n1", "a"));
             }),
         row(
-            "I88 L91 a node that is reset after its own reboot keeps its cordon and gives it back",
+            "a node that is reset after its own reboot keeps its cordon and gives it back",
             () -> {
               TestFleet fleet = new TestFleet().settings(Fixtures.reapplying()).nodes("n1");
               fleet.nodeWright(aNodeWright("nw").with(reboot("a"))).settle();
@@ -632,7 +632,7 @@ class InterruptFlowTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "I87 a cordon of a NodeWright that is not there is found, and left alone",
+            "a cordon of a NodeWright that is not there is found, and left alone",
             () -> {
               TestFleet fleet = fleet(aPackage("a", "1.0.0")).cordonOf("n1", "ghost", true);
               fleet.runToTheEnd();
@@ -644,7 +644,7 @@ class InterruptFlowTest {
                       .toList());
             }),
         row(
-            "LX5 an interrupt waits for a Pod of another package whose Job was taken away",
+            "an interrupt waits for a Pod of another package whose Job was taken away",
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"), aPackage("d", "1.0.0")).settle();
               fleet.loseJob("n1", "d").settle();
@@ -654,7 +654,7 @@ class InterruptFlowTest {
               assertEquals("interrupt", fleet.running("n1", "a"));
             }),
         row(
-            "LX4 an interrupt whose Job was taken away runs again when its Pod has gone",
+            "an interrupt whose Job was taken away runs again when its Pod has gone",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "x"));
               fleet.loseJob("n1", "a").settle();
@@ -664,7 +664,7 @@ class InterruptFlowTest {
               assertEquals(2, fleet.interruptJob("n1", "a").orElseThrow().covers().size());
             }),
         row(
-            "L108 killed between the record and the Job, the Job is created with all members",
+            "killed between the record and the Job, the Job is created with all members",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "x"));
               fleet.deleteJob("nw-interrupt-service-n1").settle();
@@ -676,7 +676,7 @@ class InterruptFlowTest {
   static Stream<Arguments> config() {
     return Row.table(
         row(
-            "I69 L26 a changed key with a service: cordon, drain, config, restart, post-interrupt",
+            "a changed key with a service: cordon, drain, config, restart, post-interrupt",
             () -> {
               TestFleet fleet = configured("1").runToTheEnd();
               fleet.pods().add(aPod("web"));
@@ -695,7 +695,7 @@ class InterruptFlowTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "I70 L27 a key that matches nothing: config only, no cordon, no drain",
+            "a key that matches nothing: config only, no cordon, no drain",
             () -> {
               TestFleet fleet = configured("1").runToTheEnd();
               fleet.pods().add(aPod("web"));
@@ -716,7 +716,7 @@ class InterruptFlowTest {
               assertEquals("config/complete", fleet.at("n1", "nw", A));
             }),
         row(
-            "L32 a change while one fails at config and another is at its interrupt resets both",
+            "a change while one fails at config and another is at its interrupt resets both",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -740,7 +740,7 @@ class InterruptFlowTest {
               assertEquals("config", fleet.running("n2", "a"));
             }),
         row(
-            "L28 I71 an own interrupt that is pending wins over the key's",
+            "an own interrupt that is pending wins over the key's",
             () -> {
               Fixtures.PackageBuilder before =
                   reboot("a").config("k", "1").onChange("k", Interrupt.Type.SERVICE, "x");
@@ -766,7 +766,7 @@ class InterruptFlowTest {
   static Stream<Arguments> uninstalling() {
     return Row.table(
         row(
-            "L44 I78 the record enters the uninstall at once, its Job waits for a quiet node",
+            "the record enters the uninstall at once, its Job waits for a quiet node",
             () -> {
               TestFleet fleet = removable(false).runToTheEnd();
               fleet.pods().add(aPod("web"));
@@ -779,7 +779,7 @@ class InterruptFlowTest {
               assertEquals("uninstall", fleet.settle().running("n1", "a"));
             }),
         row(
-            "L45 after it comes the interrupt",
+            "after it comes the interrupt",
             () -> {
               TestFleet fleet = uninstalled();
               assertEquals("uninstall-interrupt/in_progress", fleet.at("n1", "nw", A));
@@ -787,7 +787,7 @@ class InterruptFlowTest {
               assertTrue(fleet.condition("nw", "UninstallInProgress").isPresent());
             }),
         row(
-            "L46 I78 then the record goes and the node is given back",
+            "then the record goes and the node is given back",
             () -> {
               TestFleet fleet = uninstalled().complete("n1", "a");
               fleet.pass("nw");
@@ -798,7 +798,7 @@ class InterruptFlowTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L50 I79 LX8 it cannot be cancelled: it runs to its end, then the package is installed again",
+            "it cannot be cancelled: it runs to its end, then the package is installed again",
             () -> {
               TestFleet fleet = uninstalled();
               fleet.edit("nw", removing(false)).settle();
@@ -808,7 +808,7 @@ class InterruptFlowTest {
               assertEquals("apply", fleet.running("n1", "a"));
             }),
         row(
-            "I80 its interrupt leaves the spec before the Job exists: the record goes",
+            "its interrupt leaves the spec before the Job exists: the record goes",
             () -> {
               TestFleet fleet = removable(true);
               fleet.entry("n1", "nw", A, Stage.UNINSTALL_INTERRUPT, StageState.IN_PROGRESS);
@@ -827,7 +827,7 @@ class InterruptFlowTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "LM13 packages being uninstalled share one interrupt, and none is skipped",
+            "packages being uninstalled share one interrupt, and none is skipped",
             () -> {
               TestFleet fleet =
                   fleet(
@@ -852,7 +852,7 @@ class InterruptFlowTest {
               assertEquals("none", fleet.at("n1", "nw", B));
             }),
         row(
-            "LF5 LM10 an interrupt whose Job is lost in a deletion runs again for a package that goes",
+            "an interrupt whose Job is lost in a deletion runs again for a package that goes",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), going("b"));
               assertEquals("interrupt/skipped", fleet.at("n1", "nw", B));
@@ -864,7 +864,7 @@ class InterruptFlowTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "LF5 LM10 so does one that failed, once its Job is gone; a package that stays gets none",
+            "so does one that failed, once its Job is gone; a package that stays gets none",
             () -> {
               TestFleet fleet = atInterrupt(going("b"), services("c", "x"));
               fleet
@@ -878,7 +878,7 @@ class InterruptFlowTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "LF5 LD9 a stage whose Job is lost in a deletion gets its quiet node",
+            "a stage whose Job is lost in a deletion gets its quiet node",
             () -> {
               TestFleet fleet = fleet(going("b")).settle();
               fleet.cordon("n1", false);
@@ -888,7 +888,7 @@ class InterruptFlowTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "I78 a deletion uninstalls with drain and interrupt, then gives the node back",
+            "a deletion uninstalls with drain and interrupt, then gives the node back",
             () -> {
               TestFleet fleet = removable(false).runToTheEnd().delete("nw").settle();
               assertEquals("uninstall", fleet.running("n1", "a"));

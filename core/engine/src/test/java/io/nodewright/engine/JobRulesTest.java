@@ -45,14 +45,14 @@ class JobRulesTest {
   static Stream<Arguments> processing() {
     return Row.table(
         row(
-            "J17 the same stage is created once",
+            "the same stage is created once",
             () -> {
               TestFleet fleet = one().settle();
               assertTrue(fleet.pass("nw").quiet());
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
-            "J18 a finished Job is processed before anything else",
+            "a finished Job is processed before anything else",
             () -> {
               TestFleet fleet = one().settle().complete("n1", "p");
               fleet.pass("nw");
@@ -60,7 +60,7 @@ class JobRulesTest {
               assertTrue(fleet.jobs().getFirst().processed());
             }),
         row(
-            "J19 a processed Job goes when its stage is to run again",
+            "a processed Job goes when its stage is to run again",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.entry("n1", "nw", P, Stage.APPLY, StageState.IN_PROGRESS).pass("nw");
@@ -69,7 +69,7 @@ class JobRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "J19 it goes before the record moves, since without its marker it would tell of this run",
+            "it goes before the record moves, since without its marker it would tell of this run",
             () -> {
               TestFleet fleet = one().runToTheEnd().record("n1", "nw", NodeState.EMPTY);
               fleet.deletionsTakeTime().pass("nw");
@@ -80,14 +80,14 @@ class JobRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "J20 beside a timed-out Job nothing is created",
+            "beside a timed-out Job nothing is created",
             () -> {
               TestFleet fleet = failed(one().settle());
               assertTrue(fleet.wait(Duration.ofHours(1)).pass("nw").quiet());
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
-            "J21 a name that belongs to somebody else blocks the node",
+            "a name that belongs to somebody else blocks the node",
             () -> {
               TestFleet fleet = one().settle();
               JobFacts job = fleet.jobs().getFirst();
@@ -97,7 +97,7 @@ class JobRulesTest {
               assertEquals("NAME_TAKEN", fleet.verdict("n1", ""));
             }),
         row(
-            "J21 the name is looked at again, and the node goes on once it is free",
+            "the name is looked at again, and the node goes on once it is free",
             () -> {
               TestFleet fleet = one().settle();
               JobFacts job = fleet.jobs().getFirst();
@@ -112,7 +112,7 @@ class JobRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "J21 a name that nothing needs any more blocks nobody",
+            "a name that nothing needs any more blocks nobody",
             () -> {
               TestFleet fleet = one().settle();
               JobFacts job = fleet.jobs().getFirst();
@@ -122,7 +122,7 @@ class JobRulesTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "J21 LN6 a package's ConfigMap that belongs to somebody else blocks the nodes without it",
+            "a package's ConfigMap that belongs to somebody else blocks the nodes without it",
             () -> {
               TestFleet fleet = one();
               fleet.pass("nw"); // what it kept of the node is worth nothing then
@@ -137,7 +137,7 @@ class JobRulesTest {
               assertEquals("NAME_TAKEN", fleet.verdict("n1", ""));
             }),
         row(
-            "J22 the record is written before the marker, which comes with the time to live",
+            "the record is written before the marker, which comes with the time to live",
             () -> {
               TestFleet fleet = one().settle().complete("n1", "p");
               fleet.pass("nw");
@@ -148,7 +148,7 @@ class JobRulesTest {
               assertEquals(Duration.ofHours(1), ((Action.MarkJobProcessed) taken.get(mark)).ttl());
             }),
         row(
-            "J23 a failed Job is kept, for a day",
+            "a failed Job is kept, for a day",
             () -> {
               TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").pass("nw");
@@ -159,7 +159,7 @@ class JobRulesTest {
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
-            "J24 four refused Pods are no verdict",
+            "four refused Pods are no verdict",
             () -> {
               TestFleet fleet = one().settle();
               for (int i = 0; i < 4; i++) {
@@ -170,7 +170,7 @@ class JobRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "J25 without its Pods a failed Job of an erroring stage is a verdict",
+            "without its Pods a failed Job of an erroring stage is a verdict",
             () -> {
               TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
               fleet.loseAttempts("n1", "p").failJob("n1", "p", "BackoffLimitExceeded").settle();
@@ -178,7 +178,7 @@ class JobRulesTest {
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
-            "J25 so it is with refused Pods alone, and told once with the attempts that counted",
+            "so it is with refused Pods alone, and told once with the attempts that counted",
             () -> {
               TestFleet fleet =
                   one().settle().failAttempt("n1", "p").failAttempt("n1", "p").settle();
@@ -195,14 +195,14 @@ class JobRulesTest {
               assertEquals(Status.ERRORING, fleet.settle().status("n1", "nw"));
             }),
         row(
-            "J26 without its Pods a failed Job of a stage in progress runs again",
+            "without its Pods a failed Job of a stage in progress runs again",
             () -> {
               TestFleet fleet = one().settle().failJob("n1", "p", "BackoffLimitExceeded").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "J27 a completion for an absent entry creates none",
+            "a completion for an absent entry creates none",
             () -> {
               TestFleet fleet = one().settle().complete("n1", "p");
               fleet.record("n1", "nw", NodeState.EMPTY);
@@ -210,14 +210,14 @@ class JobRulesTest {
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
-            "J28 a late completion of an uninstall leaves the entry that moved on",
+            "a late completion of an uninstall leaves the entry that moved on",
             () -> {
               TestFleet fleet = uninstalling().settle().complete("n1", "p");
               fleet.entry("n1", "nw", P, Stage.APPLY, StageState.IN_PROGRESS).pass("nw");
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "J29 a second delivery only marks",
+            "a second delivery only marks",
             () -> {
               TestFleet fleet = one().settle().complete("n1", "p").settle();
               String apply = fleet.jobNames().getFirst();
@@ -226,7 +226,7 @@ class JobRulesTest {
               assertTrue(fleet.jobs().getFirst().processed());
             }),
         row(
-            "J50 a successful uninstall keeps its Job though the entry is gone",
+            "a successful uninstall keeps its Job though the entry is gone",
             () -> {
               TestFleet fleet = uninstalling().runToTheEnd();
               assertTrue(
@@ -234,7 +234,7 @@ class JobRulesTest {
                   () -> fleet.jobNames().toString());
             }),
         row(
-            "J51 a second uninstall replaces the Job of the first",
+            "a second uninstall replaces the Job of the first",
             () -> {
               TestFleet fleet = uninstalling().runToTheEnd();
               fleet.edit("nw", nw(false)).runToTheEnd().edit("nw", nw(true)).settle();
@@ -245,7 +245,7 @@ class JobRulesTest {
   static Stream<Arguments> attempts() {
     return Row.table(
         row(
-            "J30 of three genuine failures the first and the latest Pod stay",
+            "of three genuine failures the first and the latest Pod stay",
             () -> {
               TestFleet fleet = one().settle();
               for (int i = 0; i < 3; i++) {
@@ -255,7 +255,7 @@ class JobRulesTest {
               assertEquals(2, fleet.job("n1", "p").orElseThrow().attempts().size());
             }),
         row(
-            "J31 JA1 a disrupted attempt is neither counted nor pruned",
+            "a disrupted attempt is neither counted nor pruned",
             () -> {
               TestFleet fleet = one().settle().failAttempt("n1", "p");
               fleet.attempt("n1", "p", 143, "Error", true, false).failAttempt("n1", "p").settle();
@@ -263,7 +263,7 @@ class JobRulesTest {
               assertEquals(2, fleet.restarts("n1", "nw", P));
             }),
         row(
-            "JA5 refused Pods that are still there do not count at the end either",
+            "refused Pods that are still there do not count at the end either",
             () -> {
               TestFleet fleet = one().settle();
               fleet.attempt("n1", "p", -1, "OutOfcpu", false, false);
@@ -273,7 +273,7 @@ class JobRulesTest {
               assertEquals(0, fleet.restarts("n1", "nw", P));
             }),
         row(
-            "JA5 nor at the end of an upgrade",
+            "nor at the end of an upgrade",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0"))).settle();
@@ -283,48 +283,48 @@ class JobRulesTest {
               assertEquals(1, fleet.restarts("n1", "nw", "p|2.0.0"));
             }),
         row(
-            "J32 an evicted attempt changes nothing",
+            "an evicted attempt changes nothing",
             () -> {
               TestFleet fleet = one().settle();
               fleet.attempt("n1", "p", 143, "Error", true, false).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "J33 JA4 out of memory is a failure",
+            "out of memory is a failure",
             () -> {
               TestFleet fleet = one().settle();
               fleet.attempt("n1", "p", 137, "OOMKilled", false, false).settle();
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
             }),
         row(
-            "J34 JA5 an unknown container status is none",
+            "an unknown container status is none",
             () -> {
               TestFleet fleet = one().settle();
               fleet.attempt("n1", "p", 255, "ContainerStatusUnknown", false, false).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "J35 JA2 a Pod that is killed on request is none",
+            "a Pod that is killed on request is none",
             () -> {
               TestFleet fleet = one().settle();
               fleet.attempt("n1", "p", 143, "Error", false, true).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "JA3 an attempt over its time is a failure",
+            "an attempt over its time is a failure",
             () -> {
               TestFleet fleet = one().settle();
               fleet.attempt("n1", "p", -1, "DeadlineExceeded", false, false).settle();
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
             }),
         row(
-            "J36 one failed pull is none",
+            "one failed pull is none",
             () -> {
               TestFleet fleet = one().settle().waiting("n1", "p", "ErrImagePull").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "J37 a settled pull failure is shown, and told once",
+            "a settled pull failure is shown, and told once",
             () -> {
               TestFleet fleet = one().settle().waiting("n1", "p", "ImagePullBackOff");
               fleet.pass("nw");
@@ -339,7 +339,7 @@ class JobRulesTest {
   static Stream<Arguments> pausing() {
     return Row.table(
         row(
-            "J42 pause suspends and counts nothing",
+            "pause suspends and counts nothing",
             () -> {
               TestFleet fleet = one().settle().edit("nw", nw(false).paused()).settle();
               JobFacts job = fleet.job("n1", "p").orElseThrow();
@@ -347,7 +347,7 @@ class JobRulesTest {
               assertEquals(0, job.failedAttempts());
             }),
         row(
-            "J43 a Job that no longer matches is deleted, not resumed",
+            "a Job that no longer matches is deleted, not resumed",
             () -> {
               TestFleet fleet = one().settle().edit("nw", nw(false).paused()).settle();
               fleet
@@ -357,14 +357,14 @@ class JobRulesTest {
               assertTrue(fleet.taken().stream().noneMatch(Action.SuspendJob.class::isInstance));
             }),
         row(
-            "J44 resumed while disabled it stays suspended",
+            "resumed while disabled it stays suspended",
             () -> {
               TestFleet fleet = one().settle().edit("nw", nw(false).paused()).settle();
               fleet.edit("nw", nw(false).disabled()).settle();
               assertTrue(fleet.job("n1", "p").orElseThrow().suspended());
             }),
         row(
-            "J47 an edited stageTimeout replaces nothing",
+            "an edited stageTimeout replaces nothing",
             () -> {
               TestFleet fleet = one().settle();
               fleet
@@ -376,7 +376,7 @@ class JobRulesTest {
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
-            "J58 a suspension by hand is lifted",
+            "a suspension by hand is lifted",
             () -> {
               TestFleet fleet = one().settle();
               fleet.suspend(fleet.jobNames().getFirst(), true).settle();
@@ -387,7 +387,7 @@ class JobRulesTest {
   static Stream<Arguments> losing() {
     return Row.table(
         row(
-            "J49 a deleted node takes its Jobs along without a node write",
+            "a deleted node takes its Jobs along without a node write",
             () -> {
               TestFleet fleet = one().settle().deleteNode("n1");
               fleet.pass("nw");
@@ -395,7 +395,7 @@ class JobRulesTest {
               assertTrue(fleet.taken().stream().noneMatch(Action.PatchNode.class::isInstance));
             }),
         row(
-            "J49 before anything is deleted for it, the node is looked for",
+            "before anything is deleted for it, the node is looked for",
             () -> {
               TestFleet fleet = one().settle().deleteNode("n1");
               fleet.pass("nw");
@@ -403,7 +403,7 @@ class JobRulesTest {
                   0, first(fleet.taken(), Action.ConfirmGone.class), () -> "" + fleet.taken());
             }),
         row(
-            "LW2 before a Job goes because of what its node carries, the node is looked at",
+            "before a Job goes because of what its node carries, the node is looked at",
             () -> {
               TestFleet fleet = one().settle();
               fleet
@@ -414,7 +414,7 @@ class JobRulesTest {
               assertEquals(look + 1, first(fleet.taken(), Action.DeleteJob.class));
             }),
         row(
-            "LF8 before the finalizer goes, members that are not seen are looked for",
+            "before the finalizer goes, members that are not seen are looked for",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -430,7 +430,7 @@ class JobRulesTest {
                       < first(fleet.taken(), Action.RemoveFinalizer.class));
             }),
         row(
-            "J54 the old version's ConfigMap stays while a node has that version",
+            "the old version's ConfigMap stays while a node has that version",
             () -> {
               TestFleet fleet = one().settle().ignore("n1", true);
               fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0")));
@@ -440,7 +440,7 @@ class JobRulesTest {
               assertEquals(List.of("p|2.0.0"), fleet.configMaps());
             }),
         row(
-            "J57 a Job deleted by hand is made again, the entry stays",
+            "a Job deleted by hand is made again, the entry stays",
             () -> {
               TestFleet fleet = one().settle();
               fleet.deleteJob(fleet.jobNames().getFirst()).settle();
@@ -448,7 +448,7 @@ class JobRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "LX4 J57 while a Pod goes on whose Job was taken away, the stage waits and tells of it",
+            "while a Pod goes on whose Job was taken away, the stage waits and tells of it",
             () -> {
               TestFleet fleet = one().settle();
               String name = fleet.jobNames().getFirst();
@@ -463,7 +463,7 @@ class JobRulesTest {
               assertEquals(List.of(name), fleet.jobNames());
             }),
         row(
-            "LX4 another package with serial waits for that Pod too",
+            "another package with serial waits for that Pod too",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -477,7 +477,7 @@ class JobRulesTest {
               assertEquals("none", fleet.running("n1", "q"));
             }),
         row(
-            "LF6 a deletion lets a node go when that Pod has ended, and names it until then",
+            "a deletion lets a node go when that Pod has ended, and names it until then",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -494,7 +494,7 @@ class JobRulesTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "J60 Jobs of an earlier NodeWright of the name go first",
+            "Jobs of an earlier NodeWright of the name go first",
             () -> {
               TestFleet fleet = one().settle();
               fleet.owner(fleet.jobNames().getFirst(), "uid-before").pass("nw");
@@ -507,20 +507,20 @@ class JobRulesTest {
   static Stream<Arguments> matching() {
     return Row.table(
         row(
-            "J45 resources that a LimitRange has filled in do not count against a spec without any",
+            "resources that a LimitRange has filled in do not count against a spec without any",
             () -> {
               JobTemplate wanted = template(new Resources.Unset());
               assertTrue(template(given("500m")).matches(wanted));
             }),
         row(
-            "J46 resources compare as quantities",
+            "resources compare as quantities",
             () -> {
               assertTrue(template(given("1")).matches(template(given("1000m"))));
               assertFalse(template(given("1")).matches(template(given("1001m"))));
               assertFalse(template(new Resources.Unset()).matches(template(given("1"))));
             }),
         row(
-            "J19 every image, the env and its order, and the mounted keys count",
+            "every image, the env and its order, and the mounted keys count",
             () -> {
               JobTemplate wanted = templateOf(aPackage("p", "1.0.0").env("A", "1").env("B", "2"));
               assertFalse(

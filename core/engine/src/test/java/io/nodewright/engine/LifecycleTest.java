@@ -46,7 +46,7 @@ class LifecycleTest {
   static Stream<Arguments> installing() {
     return Row.table(
         row(
-            "L1 a node that is selected starts with apply",
+            "a node that is selected starts with apply",
             () -> {
               TestFleet fleet = one("1.0.0").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -55,21 +55,21 @@ class LifecycleTest {
               assertEquals("v0.21.0", fleet.view("n1").record("nw").versionText());
             }),
         row(
-            "L2 apply completes",
+            "apply completes",
             () -> {
               TestFleet fleet = one("1.0.0").settle().complete("n1", "p");
               fleet.pass("nw");
               assertEquals("apply/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "L3 then config starts",
+            "then config starts",
             () -> {
               TestFleet fleet = one("1.0.0").settle().complete("n1", "p").settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
               assertEquals("config", fleet.running("n1", "p"));
             }),
         row(
-            "L4 and config completes the node and the NodeWright",
+            "and config completes the node and the NodeWright",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
@@ -79,7 +79,7 @@ class LifecycleTest {
               assertEquals("1/1", fleet.published("nw").completeNodes());
             }),
         row(
-            "L4 LS3 the NodeWright is complete once that is stored of its nodes, and says so once",
+            "the NodeWright is complete once that is stored of its nodes, and says so once",
             () -> {
               TestFleet fleet = one("1.0.0").settle().complete("n1", "p").settle();
               fleet.complete("n1", "p").pass("nw");
@@ -93,7 +93,7 @@ class LifecycleTest {
                   fleet.events("complete"));
             }),
         row(
-            "L22 an edit of the image alone runs nothing on a done package",
+            "an edit of the image alone runs nothing on a done package",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
@@ -101,7 +101,7 @@ class LifecycleTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "L23 an edited env replaces the running Job",
+            "an edited env replaces the running Job",
             () -> {
               TestFleet fleet = one("1.0.0").settle();
               String before = fleet.job("n1", "p").orElseThrow().uid();
@@ -110,7 +110,7 @@ class LifecycleTest {
               assertFalse(before.equals(fleet.job("n1", "p").orElseThrow().uid()));
             }),
         row(
-            "L38 a ConfigMap deleted by hand comes back and no stage runs",
+            "a ConfigMap deleted by hand comes back and no stage runs",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd();
               assertEquals(List.of(P), fleet.configMaps());
@@ -119,7 +119,7 @@ class LifecycleTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "L110 without a node in scope the NodeWright is complete, 0/0",
+            "without a node in scope the NodeWright is complete, 0/0",
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw(aPackage("p", "1.0.0"))).settle();
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
@@ -132,14 +132,14 @@ class LifecycleTest {
   static Stream<Arguments> upgrading() {
     return Row.table(
         row(
-            "L14 a higher version upgrades beside the old record",
+            "a higher version upgrades beside the old record",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("2.0.0")).settle();
               assertEquals("upgrade/in_progress", fleet.at("n1", "nw", P2));
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "L15 when the upgrade completes the old record goes",
+            "when the upgrade completes the old record goes",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("2.0.0")).settle();
               fleet.complete("n1", "p").pass("nw");
@@ -147,7 +147,7 @@ class LifecycleTest {
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
-            "L16 then config, and done",
+            "then config, and done",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("2.0.0")).runToTheEnd();
               assertEquals("config/complete", fleet.at("n1", "nw", P2));
@@ -161,7 +161,7 @@ class LifecycleTest {
               assertEquals(1, fleet.jobs().stream().filter(j -> j.unfinished()).count());
             }),
         row(
-            "L18 a lower version is a first install, the higher record stays",
+            "a lower version is a first install, the higher record stays",
             () -> {
               TestFleet fleet = one("2.0.0").runToTheEnd().edit("nw", nw("1.0.0")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -171,7 +171,7 @@ class LifecycleTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L19 back to the higher version is an upgrade that clears the lower record",
+            "back to the higher version is an upgrade that clears the lower record",
             () -> {
               TestFleet fleet = one("2.0.0").runToTheEnd();
               fleet.edit("nw", nw("1.0.0")).runToTheEnd().edit("nw", nw("2.0.0")).settle();
@@ -180,7 +180,7 @@ class LifecycleTest {
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
-            "L20 a lower version after a finished uninstall is a plain first install",
+            "a lower version after a finished uninstall is a plain first install",
             () -> {
               TestFleet fleet = one("2.0.0", true, false).runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "2.0.0").uninstall(true, true))).runToTheEnd();
@@ -189,7 +189,7 @@ class LifecycleTest {
               assertEquals("none", fleet.at("n1", "nw", P2));
             }),
         row(
-            "L21 an equal version spelled otherwise is a first install",
+            "an equal version spelled otherwise is a first install",
             () -> {
               TestFleet fleet = one("1.0").runToTheEnd().edit("nw", nw("1.0.0")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -200,7 +200,7 @@ class LifecycleTest {
   static Stream<Arguments> removing() {
     return Row.table(
         row(
-            "L39 a package removed from the spec leaves its record",
+            "a package removed from the spec leaves its record",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", aNodeWright("nw")).settle();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
@@ -209,7 +209,7 @@ class LifecycleTest {
               assertEquals(List.of(), fleet.configMaps());
             }),
         row(
-            "L40 added again at the same version it is done at once",
+            "added again at the same version it is done at once",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", aNodeWright("nw")).settle();
               fleet.edit("nw", nw("1.0.0")).settle();
@@ -217,7 +217,7 @@ class LifecycleTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "L41 removed while it runs: the Job goes, the record stays",
+            "removed while it runs: the Job goes, the record stays",
             () -> {
               TestFleet fleet = one("1.0.0").settle().edit("nw", aNodeWright("nw")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -229,7 +229,7 @@ class LifecycleTest {
   static Stream<Arguments> uninstalling() {
     return Row.table(
         row(
-            "L42 apply: true starts the uninstall with the whole package",
+            "apply: true starts the uninstall with the whole package",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1");
               fleet.nodeWright(nw(configured().uninstall(true, false))).runToTheEnd();
@@ -240,7 +240,7 @@ class LifecycleTest {
               assertEquals(1, job.spec().env().size());
             }),
         row(
-            "L43 when it completes the record goes and the node is complete",
+            "when it completes the record goes and the node is complete",
             () -> {
               TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).runToTheEnd();
@@ -248,7 +248,7 @@ class LifecycleTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L47 a stage in flight ends before the uninstall starts",
+            "a stage in flight ends before the uninstall starts",
             () -> {
               TestFleet fleet = one("1.0.0", true, false).settle().complete("n1", "p").settle();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).settle();
@@ -257,7 +257,7 @@ class LifecycleTest {
               assertEquals("uninstall/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "L48 L57 a timed-out install may be uninstalled",
+            "a timed-out install may be uninstalled",
             () -> {
               TestFleet fleet = timedOut(one("1.0.0", true, false).settle());
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).settle();
@@ -265,7 +265,7 @@ class LifecycleTest {
               assertEquals("uninstall", fleet.running("n1", "p"));
             }),
         row(
-            "L49 a cancel ends the uninstall Job, then installs anew",
+            "a cancel ends the uninstall Job, then installs anew",
             () -> {
               TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).settle();
@@ -277,21 +277,21 @@ class LifecycleTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "L51 with apply: true and nothing recorded it is skipped",
+            "with apply: true and nothing recorded it is skipped",
             () -> {
               TestFleet fleet = one("1.0.0", true, true).settle();
               assertEquals("none", fleet.at("n1", "nw", P));
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L52 apply: false installs it again",
+            "apply: false installs it again",
             () -> {
               TestFleet fleet = one("1.0.0", true, true).settle();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false))).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "L53 a done dependent stays done while its dependency is uninstalled",
+            "a done dependent stays done while its dependency is uninstalled",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(ab(false)).runToTheEnd();
               fleet.edit("nw", ab(true)).settle();
@@ -300,7 +300,7 @@ class LifecycleTest {
               assertTrue(fleet.condition("nw", "Blocked").isEmpty());
             }),
         row(
-            "L54 a dependent that has work left is blocked",
+            "a dependent that has work left is blocked",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(ab(true)).settle();
               assertEquals("none", fleet.at("n1", "nw", "b|1.0.0"));
@@ -316,7 +316,7 @@ class LifecycleTest {
   static Stream<Arguments> deleting() {
     return Row.table(
         row(
-            "L55 uninstalls run in reverse order of dependency, then the finalizer goes",
+            "uninstalls run in reverse order of dependency, then the finalizer goes",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(bothEnabled()).runToTheEnd();
               fleet.delete("nw").settle();
@@ -329,7 +329,7 @@ class LifecycleTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "L56 only enabled packages are uninstalled, the rest stays recorded",
+            "only enabled packages are uninstalled, the rest stays recorded",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -351,7 +351,7 @@ class LifecycleTest {
               assertFalse(fleet.view("n1").conditionsOf("nw").present());
             }),
         row(
-            "L58 paused with uninstall work: the deletion waits, and says so",
+            "paused with uninstall work: the deletion waits, and says so",
             () -> {
               TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false)).paused());
@@ -363,7 +363,7 @@ class LifecycleTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "L59 disabled with uninstall work: likewise",
+            "disabled with uninstall work: likewise",
             () -> {
               TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false)).disabled());
@@ -373,7 +373,7 @@ class LifecycleTest {
                   fleet.condition("nw", "DeletionBlocked").orElseThrow().reason());
             }),
         row(
-            "LF8 the finalizer stays while a write of this NodeWright may still land on a node",
+            "the finalizer stays while a write of this NodeWright may still land on a node",
             () -> {
               TestFleet fleet = one("1.0.0").busy("n1", "nw").settle().delete("nw");
               fleet.pass("nw");
@@ -383,20 +383,20 @@ class LifecycleTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "LF8 writes of other NodeWrights do not keep it",
+            "writes of other NodeWrights do not keep it",
             () -> {
               TestFleet fleet = one("1.0.0").busy("n1", "another").settle().delete("nw").settle();
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "L60 paused with nothing to uninstall: the deletion proceeds",
+            "paused with nothing to uninstall: the deletion proceeds",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("1.0.0").paused());
               fleet.delete("nw").settle();
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "L61 an unreadable record blocks the deletion until it is repaired",
+            "an unreadable record blocks the deletion until it is repaired",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).delete("nw").settle();
@@ -411,7 +411,7 @@ class LifecycleTest {
   static Stream<Arguments> failing() {
     return Row.table(
         row(
-            "L62 a first failed attempt shows on the package, not on the node",
+            "a first failed attempt shows on the package, not on the node",
             () -> {
               TestFleet fleet = one("1.0.0").settle().failAttempt("n1", "p").settle();
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
@@ -420,7 +420,7 @@ class LifecycleTest {
               assertTrue(fleet.view("n1").conditionsOf("nw").erroring());
             }),
         row(
-            "L63 a retry that succeeds never made the node erroring",
+            "a retry that succeeds never made the node erroring",
             () -> {
               TestFleet fleet = one("1.0.0").settle().failAttempt("n1", "p").settle();
               fleet.complete("n1", "p").pass("nw");
@@ -428,7 +428,7 @@ class LifecycleTest {
               assertEquals(1, fleet.restarts("n1", "nw", P));
             }),
         row(
-            "L64 LX12 a spent budget makes the node erroring and keeps the Job",
+            "a spent budget makes the node erroring and keeps the Job",
             () -> {
               TestFleet fleet = timedOut(one("1.0.0").settle());
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
@@ -437,13 +437,13 @@ class LifecycleTest {
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
-            "L65 then nothing changes by itself",
+            "then nothing changes by itself",
             () -> {
               TestFleet fleet = timedOut(one("1.0.0").settle());
               assertTrue(fleet.wait(Duration.ofHours(2)).pass("nw").quiet());
             }),
         row(
-            "L66 a deleted failed Job starts the stage again",
+            "a deleted failed Job starts the stage again",
             () -> {
               TestFleet fleet = timedOut(one("1.0.0").settle());
               fleet.deleteJob(fleet.jobNames().getFirst()).settle();
@@ -452,7 +452,7 @@ class LifecycleTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "L67 an edited env clears the failure",
+            "an edited env clears the failure",
             () -> {
               TestFleet fleet = timedOut(one("1.0.0").settle());
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
@@ -460,7 +460,7 @@ class LifecycleTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "L68 an edited stageTimeout does not",
+            "an edited stageTimeout does not",
             () -> {
               TestFleet fleet = timedOut(one("1.0.0").settle());
               fleet
@@ -470,7 +470,7 @@ class LifecycleTest {
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
-            "L69 an evicted attempt changes nothing",
+            "an evicted attempt changes nothing",
             () -> {
               TestFleet fleet = one("1.0.0").settle();
               fleet.attempt("n1", "p", 143, "Error", true, false).settle();
@@ -478,7 +478,7 @@ class LifecycleTest {
               assertEquals(0, fleet.restarts("n1", "nw", P));
             }),
         row(
-            "L70 attempts that the kubelet refused never make it erroring",
+            "attempts that the kubelet refused never make it erroring",
             () -> {
               TestFleet fleet = one("1.0.0").settle();
               for (int i = 0; i < 4; i++) {
@@ -490,7 +490,7 @@ class LifecycleTest {
               assertFalse(before.equals(fleet.job("n1", "p").orElseThrow().uid()));
             }),
         row(
-            "L71 an attempt over its time counts like a failure",
+            "an attempt over its time counts like a failure",
             () -> {
               TestFleet fleet = one("1.0.0").settle();
               fleet.attempt("n1", "p", -1, "DeadlineExceeded", false, false).settle();
@@ -503,7 +503,7 @@ class LifecycleTest {
   static Stream<Arguments> holding() {
     return Row.table(
         row(
-            "L83 serial: one package at a time on a node",
+            "serial: one package at a time on a node",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -526,7 +526,7 @@ class LifecycleTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L84 pause suspends the Job and keeps the record",
+            "pause suspends the Job and keeps the record",
             () -> {
               TestFleet fleet = one("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
               assertTrue(fleet.job("n1", "p").orElseThrow().suspended());
@@ -534,7 +534,7 @@ class LifecycleTest {
               assertEquals(Status.PAUSED, fleet.status("n1", "nw"));
             }),
         row(
-            "L85 resume un-suspends it",
+            "resume un-suspends it",
             () -> {
               TestFleet fleet = one("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
               fleet.edit("nw", nw("1.0.0")).settle();
@@ -542,7 +542,7 @@ class LifecycleTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "L86 what was edited meanwhile is never resumed",
+            "what was edited meanwhile is never resumed",
             () -> {
               TestFleet fleet = one("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
               String before = fleet.job("n1", "p").orElseThrow().uid();
@@ -552,7 +552,7 @@ class LifecycleTest {
               assertFalse(before.equals(fleet.job("n1", "p").orElseThrow().uid()));
             }),
         row(
-            "L87 disable lets the Job end, records it, and starts nothing",
+            "disable lets the Job end, records it, and starts nothing",
             () -> {
               TestFleet fleet = one("1.0.0").settle().edit("nw", nw("1.0.0").disabled()).settle();
               assertFalse(fleet.job("n1", "p").orElseThrow().suspended());
@@ -562,7 +562,7 @@ class LifecycleTest {
               assertEquals(Status.DISABLED, fleet.status("n1", "nw"));
             }),
         row(
-            "L88 Jobs stay suspended until both annotations are gone",
+            "Jobs stay suspended until both annotations are gone",
             () -> {
               TestFleet fleet =
                   one("1.0.0").settle().edit("nw", nw("1.0.0").paused().disabled()).settle();
@@ -572,7 +572,7 @@ class LifecycleTest {
               assertFalse(fleet.job("n1", "p").orElseThrow().suspended());
             }),
         row(
-            "L101 a node that is ignored in mid-run records its Job and starts nothing",
+            "a node that is ignored in mid-run records its Job and starts nothing",
             () -> {
               TestFleet fleet = one("1.0.0").settle().ignore("n1", true).settle();
               fleet.complete("n1", "p").settle();
@@ -583,7 +583,7 @@ class LifecycleTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L102 an unreadable record affects its node alone",
+            "an unreadable record affects its node alone",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1.0.0")).settle();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).runToTheEndOf("n2");
@@ -594,7 +594,7 @@ class LifecycleTest {
                   fleet.condition("nw", "NodeStateMalformed").orElseThrow().message());
             }),
         row(
-            "L103 repaired, the node goes on",
+            "repaired, the node goes on",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1.0.0")).settle();
               NodeState good = fleet.view("n1").record("nw").state();
@@ -608,7 +608,7 @@ class LifecycleTest {
   static Stream<Arguments> nodesComeAndGo() {
     return Row.table(
         row(
-            "L97 a node that leaves the selector ends its Job and keeps its record",
+            "a node that leaves the selector ends its Job and keeps its record",
             () -> {
               TestFleet fleet = labelled().settle().relabel("n1", "gpu", "no").settle();
               assertEquals("apply", fleet.running("n1", "p"));
@@ -620,7 +620,7 @@ class LifecycleTest {
               assertFalse(fleet.published("nw").nodePriority().containsKey("n1"));
             }),
         row(
-            "L97 J58 what a pause suspended goes on where the node left meanwhile, and the node is let go",
+            "what a pause suspended goes on where the node left meanwhile, and the node is let go",
             () -> {
               TestFleet fleet = labelled().settle();
               String job = fleet.job("n1", "p").orElseThrow().name();
@@ -631,7 +631,7 @@ class LifecycleTest {
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").statusText());
             }),
         row(
-            "L97 LF7 a record that cannot be read stays on a node that left, and holds nothing else",
+            "a record that cannot be read stays on a node that left, and holds nothing else",
             () -> {
               TestFleet fleet = labelled().runToTheEnd();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).settle();
@@ -642,14 +642,14 @@ class LifecycleTest {
               assertTrue(fleet.view("n1").record("nw").state() instanceof NodeState.Unreadable);
             }),
         row(
-            "L98 back in the selector it goes on where it was",
+            "back in the selector it goes on where it was",
             () -> {
               TestFleet fleet = labelled().settle().relabel("n1", "gpu", "no").settle();
               fleet.complete("n1", "p").settle().relabel("n1", "gpu", "yes").settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "L99 a node that is deleted takes its Jobs along",
+            "a node that is deleted takes its Jobs along",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1.0.0")).settle();
               fleet.deleteNode("n1").settle();
@@ -659,14 +659,14 @@ class LifecycleTest {
               assertEquals(Status.COMPLETE, fleet.status("n2", "nw"));
             }),
         row(
-            "L100 a node re-created under its name starts fresh",
+            "a node re-created under its name starts fresh",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().deleteNode("n1").nodes("n1").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
-            "L93 a rerun without a stage starts over",
+            "a rerun without a stage starts over",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().record("n1", "nw", NodeState.EMPTY);
               fleet.settle();
@@ -674,7 +674,7 @@ class LifecycleTest {
               assertEquals(1, fleet.jobNames().size(), "old Jobs are gone");
             }),
         row(
-            "L94 a rerun of config starts config",
+            "a rerun of config starts config",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd();
               fleet.entry("n1", "nw", P, Stage.CONFIG, StageState.IN_PROGRESS).settle();
@@ -686,7 +686,7 @@ class LifecycleTest {
   static Stream<Arguments> restarting() {
     return Row.table(
         row(
-            "L107 stopped between record and marker: the Job is only marked",
+            "stopped between record and marker: the Job is only marked",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd();
               NodeState before = fleet.view("n1").record("nw").state();
@@ -695,7 +695,7 @@ class LifecycleTest {
               assertTrue(fleet.jobs().stream().allMatch(job -> job.processed()));
             }),
         row(
-            "L108 LX1 stopped between record and Job: the Job is created, the record stays",
+            "stopped between record and Job: the Job is created, the record stays",
             () -> {
               TestFleet fleet = one("1.0.0").settle();
               NodeState before = fleet.view("n1").record("nw").state();
@@ -704,7 +704,7 @@ class LifecycleTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "LR4 a leftover counts for nothing",
+            "a leftover counts for nothing",
             () -> {
               TestFleet fleet = one("1.0.0").settle();
               fleet.entry("n1", "nw", "q|9.9.9", Stage.APPLY, StageState.ERRORING).runToTheEnd();

@@ -51,7 +51,7 @@ class PolicyRulesTest {
     CompartmentSpec growing = compartment("us-west", "us-west", new Budget.Count(20), twofold());
     return Row.table(
         row(
-            "R24 the lowest risk wins: fixed, linear, exponential, none",
+            "the lowest risk wins: fixed, linear, exponential, none",
             () -> {
               CompartmentSpec none =
                   compartment("any", "any", new Budget.Count(1), new Strategy.None());
@@ -60,7 +60,7 @@ class PolicyRulesTest {
               assertEquals("us-west", home(none, growing));
             }),
         row(
-            "R25 then the smaller ceiling",
+            "then the smaller ceiling",
             () ->
                 assertEquals(
                     "b",
@@ -68,7 +68,7 @@ class PolicyRulesTest {
                         compartment("a", "a", new Budget.Count(4), linear()),
                         compartment("b", "b", new Budget.Count(2), linear())))),
         row(
-            "R26 then the first name",
+            "then the first name",
             () ->
                 assertEquals(
                     "alpha",
@@ -76,7 +76,7 @@ class PolicyRulesTest {
                         compartment("beta", "beta", new Budget.Count(10), twofold()),
                         compartment("alpha", "alpha", new Budget.Count(10), twofold())))),
         row(
-            "R27 a node that none matches is in the default one",
+            "a node that none matches is in the default one",
             () ->
                 assertEquals(
                     CompartmentSpec.DEFAULT,
@@ -88,7 +88,7 @@ class PolicyRulesTest {
   static Stream<Arguments> stops() {
     return Row.table(
         row(
-            "R21 a failed batch stops a compartment with a threshold",
+            "a failed batch stops a compartment with a threshold",
             () -> {
               TestFleet fleet = fleet(12, fixed(3, STOPS)).settle();
               fail(fleet, "n01");
@@ -97,7 +97,7 @@ class PolicyRulesTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "R37 three of four pass a threshold of 75",
+            "three of four pass a threshold of 75",
             () -> {
               TestFleet fleet = fleet(8, fixed(4, new Thresholds(75, 1, 100))).settle();
               fail(fleet, "n01");
@@ -108,7 +108,7 @@ class PolicyRulesTest {
               assertFalse(batch(fleet).lastBatchFailed());
             }),
         row(
-            "R38 RE3 a stopped rollout says why and how to go on, and admits nobody",
+            "a stopped rollout says why and how to go on, and admits nobody",
             () -> {
               TestFleet fleet = stopped();
               assertEquals(
@@ -122,7 +122,7 @@ class PolicyRulesTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "R39 another compartment goes on",
+            "another compartment goes on",
             () -> {
               TestFleet fleet = new TestFleet();
               for (int i = 1; i <= 4; i++) {
@@ -142,7 +142,7 @@ class PolicyRulesTest {
               assertEquals(List.of("b2"), fleet.nodesAtWork());
             }),
         row(
-            "R40 a repaired node does not lift the stop",
+            "a repaired node does not lift the stop",
             () -> {
               TestFleet fleet = stopped();
               fleet.jobs().stream()
@@ -154,7 +154,7 @@ class PolicyRulesTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "R42 a version change lifts it",
+            "a version change lifts it",
             () -> {
               TestFleet fleet = stopped().edit("nw", nw("2.0.0")).settle();
               assertFalse(batch(fleet).shouldStop());
@@ -163,7 +163,7 @@ class PolicyRulesTest {
               assertFalse(fleet.nodesAtWork().isEmpty());
             }),
         row(
-            "R43 not where resets are switched off",
+            "not where resets are switched off",
             () -> {
               TestFleet fleet = stopped().policy(policy(false, fixed(4, STOPS)));
               fleet.edit("nw", nw("2.0.0")).settle();
@@ -171,7 +171,7 @@ class PolicyRulesTest {
               assertTrue(stop(fleet).isPresent());
             }),
         row(
-            "R49 nodes that join complete are no progress of a batch",
+            "nodes that join complete are no progress of a batch",
             () -> {
               TestFleet fleet = fleet(4, fixed(1)).settle();
               BatchState before = batch(fleet);
@@ -185,7 +185,7 @@ class PolicyRulesTest {
               assertEquals(2, compartment(fleet).completed());
             }),
         row(
-            "R50 nor where a pending one leaves in the same pass",
+            "nor where a pending one leaves in the same pass",
             () -> {
               TestFleet fleet = fleet(4, fixed(1)).settle();
               BatchState before = batch(fleet);
@@ -200,7 +200,7 @@ class PolicyRulesTest {
   static Stream<Arguments> resets() {
     return Row.table(
         row(
-            "R41 the command line's reset of a policy starts batches anew and keeps the order",
+            "the command line's reset of a policy starts batches anew and keeps the order",
             () -> {
               TestFleet fleet = stopped();
               int offset = fleet.published("nw").nodeOrderOffset();
@@ -211,7 +211,7 @@ class PolicyRulesTest {
               assertEquals(List.of("n05", "n06", "n07", "n08"), fleet.nodesAtWork());
             }),
         row(
-            "R60 a NodeWright that asks for no reset keeps its batches",
+            "a NodeWright that asks for no reset keeps its batches",
             () -> {
               TestFleet fleet = fleet(3, fixed(1));
               fleet.edit("nw", nw().keepingBatches()).runToTheEnd();
@@ -219,7 +219,7 @@ class PolicyRulesTest {
               assertEquals(4, batch(fleet).currentBatch());
             }),
         row(
-            "R42 members that run at a reset are the first batch, no larger than a first batch",
+            "members that run at a reset are the first batch, no larger than a first batch",
             () -> {
               TestFleet fleet = fleet(20, linear()).settle();
               fleet.runToTheEndOf("n01").runToTheEndOf("n02").runToTheEndOf("n03");
@@ -258,7 +258,7 @@ class PolicyRulesTest {
               assertEquals(List.of("a2"), fleet.nodesAtWork());
             }),
         row(
-            "R61 without its policy nothing starts, and what runs is recorded",
+            "without its policy nothing starts, and what runs is recorded",
             () -> {
               TestFleet fleet = fleet(2, fixed(1)).settle().withoutPolicy("policy").settle();
               fleet.complete("n01", "p").settle();
@@ -270,7 +270,7 @@ class PolicyRulesTest {
                   fleet.condition("nw", "DeploymentPolicyNotFound").orElseThrow().message());
             }),
         row(
-            "R62 when it is back, the batch goes on under its number",
+            "when it is back, the batch goes on under its number",
             () -> {
               TestFleet fleet = fleet(4, fixed(1)).settle().runToTheEndOf("n01");
               assertEquals(2, batch(fleet).currentBatch());
@@ -280,7 +280,7 @@ class PolicyRulesTest {
               assertEquals(Optional.empty(), fleet.condition("nw", "DeploymentPolicyNotFound"));
             }),
         row(
-            "R62 V-stop a compartment that was stopped is stopped without its policy, and with it again",
+            "V-stop a compartment that was stopped is stopped without its policy, and with it again",
             () -> {
               PolicyView policy =
                   policy(
@@ -305,7 +305,7 @@ class PolicyRulesTest {
               assertEquals(List.of(), fleet.events("CompartmentRemoved"));
             }),
         row(
-            "R19 a member whose failed stage begins anew runs, and nobody is picked beside it",
+            "a member whose failed stage begins anew runs, and nobody is picked beside it",
             () -> {
               TestFleet fleet = fleet(4, fixed(1)).settle().edit("nw", nw().paused()).settle();
               fail(fleet, "n01");
@@ -318,7 +318,7 @@ class PolicyRulesTest {
               assertFalse(member(fleet, "n02"));
             }),
         row(
-            "R63 RE5 members of a renamed compartment keep running and hold their slots",
+            "members of a renamed compartment keep running and hold their slots",
             () -> {
               TestFleet fleet = new TestFleet();
               for (int i = 1; i <= 4; i++) {
@@ -343,7 +343,7 @@ class PolicyRulesTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "R64 an edited size is that of the next batch",
+            "an edited size is that of the next batch",
             () -> {
               TestFleet fleet = fleet(8, fixed(2)).settle();
               fleet.policy(policy(true, fixed(4))).settle();
@@ -356,7 +356,7 @@ class PolicyRulesTest {
   static Stream<Arguments> orders() {
     return Row.table(
         row(
-            "R13 a member of which no stage has started loses its slot to a NotReady taint",
+            "a member of which no stage has started loses its slot to a NotReady taint",
             () -> {
               TestFleet fleet = fleet(2, fixed(1));
               for (int i = 0; i < 5 && !member(fleet, "n01"); i++) {
@@ -369,7 +369,7 @@ class PolicyRulesTest {
               assertEquals(List.of("n02"), fleet.nodesAtWork());
             }),
         row(
-            "R52 X25 orders go on over batches, by name within one, and stay as others complete",
+            "orders go on over batches, by name within one, and stay as others complete",
             () -> {
               TestFleet fleet = fleet(4, linear()).settle();
               assertEquals(0, order(fleet, "n01"));
@@ -385,14 +385,14 @@ class PolicyRulesTest {
               assertEquals(3, order(fleet, "n04"));
             }),
         row(
-            "R57 a full reset starts orders at 0",
+            "a full reset starts orders at 0",
             () -> {
               TestFleet fleet = fleet(2, fixed(2)).runToTheEnd();
               fleet.resetRollout("nw").reset("n01", "nw").reset("n02", "nw").settle();
               assertEquals(0, order(fleet, "n01"));
               assertEquals(1, order(fleet, "n02"));
             }),
-        row("X26 X, then G with `all`, then B and C of which B is paused", PolicyRulesTest::x26));
+        row("X, then G with `all`, then B and C of which B is paused", PolicyRulesTest::x26));
   }
 
   /// Contract 05 §16.9, moment by moment.

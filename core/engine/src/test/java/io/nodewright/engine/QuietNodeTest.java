@@ -45,7 +45,7 @@ class QuietNodeTest {
   static Stream<Arguments> cordons() {
     return Row.table(
         row(
-            "I1 L5 the node is cordoned with our annotation, and nothing else happens in that pass",
+            "the node is cordoned with our annotation, and nothing else happens in that pass",
             () -> {
               TestFleet fleet = rebooting("n1").settleUntilCordoned();
               assertEquals("cordoned by nw", fleet.cordon("n1"));
@@ -55,7 +55,7 @@ class QuietNodeTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "I2 L6 the next pass stores the start of the drain and evicts",
+            "the next pass stores the start of the drain and evicts",
             () -> {
               TestFleet fleet = rebooting("n1").settleUntilCordoned();
               fleet.pods().calls();
@@ -65,7 +65,7 @@ class QuietNodeTest {
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
-            "L7 LX3 once the pods are gone the stage starts, with its interrupt owed",
+            "once the pods are gone the stage starts, with its interrupt owed",
             () -> {
               TestFleet fleet = rebooting("n1").settle();
               assertEquals("none", fleet.at("n1", "nw", P));
@@ -76,7 +76,7 @@ class QuietNodeTest {
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").drainStartText());
             }),
         row(
-            "LD11 a stage starts once the node is cordoned, free of protected pods and drained",
+            "a stage starts once the node is cordoned, free of protected pods and drained",
             () -> {
               TestFleet fleet = guarded("n1");
               fleet.pods().add(aPod("web"));
@@ -92,7 +92,7 @@ class QuietNodeTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "I3 all nodes of a batch are cordoned in one pass and drained in the next",
+            "all nodes of a batch are cordoned in one pass and drained in the next",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -105,14 +105,14 @@ class QuietNodeTest {
               assertEquals(List.of("evict a", "evict b", "evict c"), fleet.pods().calls());
             }),
         row(
-            "I5 L11 under a foreign cordon the drain starts at once and nothing is written",
+            "under a foreign cordon the drain starts at once and nothing is written",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).settle();
               assertEquals("cordoned", fleet.cordon("n1"));
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(
-            "I6 L11 LX14 and the node stays cordoned at the end",
+            "and the node stays cordoned at the end",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).settle();
               fleet.pods().gone("web");
@@ -121,7 +121,7 @@ class QuietNodeTest {
               assertEquals("cordoned", fleet.cordon("n1"));
             }),
         row(
-            "I7 uncordoned by others meanwhile, it is cordoned by us and given back at the end",
+            "uncordoned by others meanwhile, it is cordoned by us and given back at the end",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).settle();
               fleet.pods().gone("web");
@@ -131,7 +131,7 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "I8 L12 another NodeWright's cordon is joined before the drain",
+            "another NodeWright's cordon is joined before the drain",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).cordonOf("n1", "nw2", true);
               fleet.settleUntil(() -> fleet.view("n1").record("nw").cordons());
@@ -140,7 +140,7 @@ class QuietNodeTest {
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(
-            "I9 L12 LX14 at the end the other one still holds it",
+            "at the end the other one still holds it",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).cordonOf("n1", "nw2", true);
               fleet.pods().gone("web");
@@ -149,7 +149,7 @@ class QuietNodeTest {
               assertEquals("cordoned by nw2", fleet.cordon("n1"));
             }),
         row(
-            "I10 L10 I11 the last holder makes the node schedulable; other keys hold nothing",
+            "the last holder makes the node schedulable; other keys hold nothing",
             () -> {
               TestFleet fleet =
                   rebooting("n1").record("n1", "nw2", NodeState.EMPTY).settleUntilCordoned();
@@ -160,7 +160,7 @@ class QuietNodeTest {
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "I73 a complete node does not wait for the others",
+            "a complete node does not wait for the others",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -171,7 +171,7 @@ class QuietNodeTest {
               assertEquals("cordoned by nw", fleet.cordon("n2"));
             }),
         row(
-            "I83 the persistent cordon stays when ours goes",
+            "the persistent cordon stays when ours goes",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).persistentCordon("n1", true);
               fleet.pods().gone("web");
@@ -180,7 +180,7 @@ class QuietNodeTest {
               assertEquals("cordoned", fleet.cordon("n1"));
             }),
         row(
-            "I84 uncordoned by hand, the mark of the persistent cordon goes",
+            "uncordoned by hand, the mark of the persistent cordon goes",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").persistentCordon("n1", true);
               fleet.nodeWright(aNodeWright("nw").with(aPackage("q", "1.0.0"))).runToTheEnd();
@@ -188,7 +188,7 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "I8 what is not known of pods is never taken for drained",
+            "what is not known of pods is never taken for drained",
             () -> {
               TestFleet fleet = rebooting("n1");
               fleet.pods().gone("web").seen("n1", false);
@@ -204,7 +204,7 @@ class QuietNodeTest {
   static Stream<Arguments> barriers() {
     return Row.table(
         row(
-            "I13 a package without interrupt runs on while protected pods hold the others",
+            "a package without interrupt runs on while protected pods hold the others",
             () -> {
               TestFleet fleet = guarded("n1").runToTheEnd();
               assertEquals("config/complete", fleet.at("n1", "nw", "q|1.0.0"));
@@ -213,7 +213,7 @@ class QuietNodeTest {
               assertEquals("WAITS_FOR_PROTECTED_PODS", fleet.verdict("n1", "p"));
             }),
         row(
-            "I15 I17 while it is held no clock runs",
+            "while it is held no clock runs",
             () -> {
               TestFleet fleet = guarded("n1").settle().wait(Duration.ofHours(9)).settle();
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").drainStartText());
@@ -221,7 +221,7 @@ class QuietNodeTest {
               assertEquals(List.of(), fleet.pods().calls());
             }),
         row(
-            "I18 the condition says so, and its event once",
+            "the condition says so, and its event once",
             () -> {
               TestFleet fleet = guarded("n1").settleUntilCordoned();
               Condition blocked = fleet.condition("nw", "Blocked").orElseThrow();
@@ -231,7 +231,7 @@ class QuietNodeTest {
                   blocked.message());
             }),
         row(
-            "I18 IE3 the event on the node names the package and its pods, once for each set",
+            "the event on the node names the package and its pods, once for each set",
             () -> {
               TestFleet fleet = guarded("n1").settleUntilCordoned();
               fleet.pass("nw");
@@ -249,7 +249,7 @@ class QuietNodeTest {
                   fleet.events("NonInterruptPodsRunning"));
             }),
         row(
-            "I19 of twelve held nodes, ten are named",
+            "of twelve held nodes, ten are named",
             () -> {
               TestFleet fleet = new TestFleet();
               IntStream.range(10, 22)
@@ -268,7 +268,7 @@ class QuietNodeTest {
                       .matches("(NonInterruptPodsRunning on .*\n){10}And 2 more\\."));
             }),
         row(
-            "I20 a node outside the batch is listed too, without cordon or event",
+            "a node outside the batch is listed too, without cordon or event",
             () -> {
               TestFleet fleet = guarded("n1", "n2");
               fleet.pods().add(training("job2").on("n2"));
@@ -279,7 +279,7 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n2"));
             }),
         row(
-            "I22 when the pod is gone the drain starts and the condition goes",
+            "when the pod is gone the drain starts and the condition goes",
             () -> {
               TestFleet fleet = guarded("n1").settle();
               fleet.pods().gone("job").add(aPod("web"));
@@ -288,7 +288,7 @@ class QuietNodeTest {
               assertEquals(Optional.empty(), fleet.condition("nw", "Blocked"));
             }),
         row(
-            "I23 a terminating one holds until its object is gone",
+            "a terminating one holds until its object is gone",
             () -> {
               TestFleet fleet = guarded("n1").settle();
               fleet.pods().add(training("job").terminating());
@@ -298,7 +298,7 @@ class QuietNodeTest {
               assertEquals("apply/in_progress", fleet.settle().at("n1", "nw", P));
             }),
         row(
-            "I21 another reason of Blocked goes first",
+            "another reason of Blocked goes first",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -317,7 +317,7 @@ class QuietNodeTest {
                   fleet.condition("nw", "Blocked").orElseThrow().reason());
             }),
         row(
-            "I14 an empty selector holds nothing",
+            "an empty selector holds nothing",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(reboot());
               fleet.pods().add(training("job"));
@@ -325,7 +325,7 @@ class QuietNodeTest {
               assertEquals(List.of("evict job"), fleet.pods().calls());
             }),
         row(
-            "I15 a protected pod that appears in the middle of a drain stops it, and its clock",
+            "a protected pod that appears in the middle of a drain stops it, and its clock",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(reboot().protecting("kind", "training"));
@@ -342,7 +342,7 @@ class QuietNodeTest {
   static Stream<Arguments> drains() {
     return Row.table(
         row(
-            "I30 a bare pod holds the node: nothing is called, and both annotation and condition say so",
+            "a bare pod holds the node: nothing is called, and both annotation and condition say so",
             () -> {
               TestFleet fleet = draining(new DrainSettings(false, true, false, true, NEVER, OWN));
               fleet.pods().add(aPod("bare").bare()).add(aPod("web"));
@@ -355,7 +355,7 @@ class QuietNodeTest {
                   "UnmanagedPod", fleet.condition("nw", "DrainBlocked").orElseThrow().reason());
             }),
         row(
-            "I31 so does a pod whose data are to be kept",
+            "so does a pod whose data are to be kept",
             () -> {
               TestFleet fleet = draining(new DrainSettings(false, false, true, true, NEVER, OWN));
               fleet.pods().add(aPod("data").emptyDir());
@@ -364,7 +364,7 @@ class QuietNodeTest {
                   "EmptyDirData", fleet.condition("nw", "DrainBlocked").orElseThrow().reason());
             }),
         row(
-            "I41 no stage before the object is gone, and no second call",
+            "no stage before the object is gone, and no second call",
             () -> {
               TestFleet fleet = rebooting("n1").settle();
               assertEquals(List.of("evict web"), fleet.pods().calls());
@@ -374,7 +374,7 @@ class QuietNodeTest {
               assertEquals("DRAINING", fleet.verdict("n1", "p"));
             }),
         row(
-            "I42 the grace of the spec goes with the call",
+            "the grace of the spec goes with the call",
             () -> {
               TestFleet fleet =
                   draining(
@@ -384,7 +384,7 @@ class QuietNodeTest {
               assertEquals(List.of("evict web 45s"), fleet.pods().calls());
             }),
         row(
-            "I40 with disableEviction pods are deleted past their budget",
+            "with disableEviction pods are deleted past their budget",
             () -> {
               TestFleet fleet = draining(new DrainSettings(true, true, true, true, NEVER, OWN));
               fleet.pods().add(aPod("web")).guardedBy("web", BUDGET);
@@ -392,7 +392,7 @@ class QuietNodeTest {
               assertEquals(List.of("delete web"), fleet.pods().calls());
             }),
         row(
-            "I43 IE12 the end of the drain is told with how long it took",
+            "the end of the drain is told with how long it took",
             () -> {
               TestFleet fleet = rebooting("n1").settle().wait(Duration.ofSeconds(90));
               fleet.pods().gone("web");
@@ -400,7 +400,7 @@ class QuietNodeTest {
               assertEquals(List.of("Node: [nw] drained in 1m30s"), fleet.events("Drained"));
             }),
         row(
-            "I81 L13 a node that was uncordoned before the interrupt is cordoned and drained first",
+            "a node that was uncordoned before the interrupt is cordoned and drained first",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(reboot()).settle();
               fleet.complete("n1", "p").settle().complete("n1", "p");
@@ -419,7 +419,7 @@ class QuietNodeTest {
   static Stream<Arguments> refusals() {
     return Row.table(
         row(
-            "I33 a budget's refusal is a blocker with its text, and other nodes go on",
+            "a budget's refusal is a blocker with its text, and other nodes go on",
             () -> {
               TestFleet fleet = refused();
               assertEquals(
@@ -431,7 +431,7 @@ class QuietNodeTest {
               assertEquals("DRAIN_BLOCKED", fleet.verdict("n1", "p"));
             }),
         row(
-            "I34 for 30 s nothing is called, and the condition stays",
+            "for 30 s nothing is called, and the condition stays",
             () -> {
               TestFleet fleet = refused();
               fleet.wait(Duration.ofSeconds(25)).settle();
@@ -439,13 +439,13 @@ class QuietNodeTest {
               assertTrue(fleet.condition("nw", "DrainBlocked").isPresent());
             }),
         row(
-            "I35 then it is tried once more",
+            "then it is tried once more",
             () -> {
               TestFleet fleet = refused().wait(Duration.ofSeconds(31)).settle();
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(
-            "I36 a refused pod that its owner deletes is noticed at once",
+            "a refused pod that its owner deletes is noticed at once",
             () -> {
               TestFleet fleet = refused().wait(Duration.ofSeconds(5));
               fleet.pods().gone("web");
@@ -455,7 +455,7 @@ class QuietNodeTest {
               assertEquals(List.of(), fleet.view("n1").record("nw").drainBlocked());
             }),
         row(
-            "I38 after a restart it is tried at once",
+            "after a restart it is tried at once",
             () -> {
               TestFleet fleet = refused().wait(Duration.ofSeconds(10));
               fleet.pods().forgetRefusals();
@@ -463,7 +463,7 @@ class QuietNodeTest {
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(
-            "I32 two kinds of blockers on two nodes are several causes",
+            "two kinds of blockers on two nodes are several causes",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -486,7 +486,7 @@ class QuietNodeTest {
   static Stream<Arguments> timeouts() {
     return Row.table(
         row(
-            "I43 L109 at the timeout the node errs, stays cordoned, nothing starts, and it is told once",
+            "at the timeout the node errs, stays cordoned, nothing starts, and it is told once",
             () -> {
               TestFleet fleet = timingOut();
               fleet.wait(Duration.ofMinutes(1));
@@ -509,7 +509,7 @@ class QuietNodeTest {
               assertEquals("DRAIN_TIMED_OUT", fleet.verdict("n1", "p"));
             }),
         row(
-            "I45 when the blocker is gone it goes on without a reset",
+            "when the blocker is gone it goes on without a reset",
             () -> {
               TestFleet fleet = timingOut().wait(Duration.ofMinutes(2)).settle();
               fleet.pods().gone("web");
@@ -519,7 +519,7 @@ class QuietNodeTest {
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").drainStartText());
             }),
         row(
-            "I46 L96 a reset keeps the cordon and starts a new clock",
+            "a reset keeps the cordon and starts a new clock",
             () -> {
               TestFleet fleet = timingOut().wait(Duration.ofMinutes(2)).settle();
               fleet.reset("n1", "nw");
@@ -532,13 +532,13 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "I47 without a timeout a stuck pod is waited for, for hours",
+            "without a timeout a stuck pod is waited for, for hours",
             () -> {
               TestFleet fleet = rebooting("n1").settle().wait(Duration.ofHours(8)).settle();
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "I43 the next look is due when the time is over",
+            "the next look is due when the time is over",
             () -> {
               TestFleet fleet = timingOut();
               fleet.pass("nw");
@@ -549,7 +549,7 @@ class QuietNodeTest {
   static Stream<Arguments> holds() {
     return Row.table(
         row(
-            "I74 a pause stops the calls and the clock; after it the drain starts anew",
+            "a pause stops the calls and the clock; after it the drain starts anew",
             () -> {
               TestFleet fleet = rebooting("n1").settle();
               fleet.pods().calls();
@@ -564,7 +564,7 @@ class QuietNodeTest {
               assertFalse(fleet.drainStart("n1").isBefore(fleet.now().minusSeconds(2)));
             }),
         row(
-            "I74 LX12 no drain fails whose time is over as its policy goes: its clock stands",
+            "no drain fails whose time is over as its policy goes: its clock stands",
             () -> {
               TestFleet fleet = timingOut().wait(Duration.ofMinutes(2));
               fleet.edit("nw", withinAMinute().policy("gone"));
@@ -574,7 +574,7 @@ class QuietNodeTest {
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").drainStartText());
             }),
         row(
-            "I77 I73 a deletion frees a node that it is through with, while it uninstalls on others",
+            "a deletion frees a node that it is through with, while it uninstalls on others",
             () -> {
               TestFleet fleet = doneOnTheFirst();
               assertEquals("cordoned by nw", fleet.cordon("n2"));
@@ -585,7 +585,7 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n2"));
             }),
         row(
-            "I77 a deletion goes on to no other node while a list is under way, which may begin a stage",
+            "a deletion goes on to no other node while a list is under way, which may begin a stage",
             () -> {
               TestFleet fleet = doneOnTheFirst().complete("n2", "p");
               fleet.busy("n2", "nw").delete("nw").settle();
@@ -594,7 +594,7 @@ class QuietNodeTest {
               assertEquals("uninstall", fleet.running("n1", "q"));
             }),
         row(
-            "I76 an ignored node is left alone, cordoned as it is",
+            "an ignored node is left alone, cordoned as it is",
             () -> {
               TestFleet fleet = rebooting("n1").settle();
               fleet.pods().calls();
@@ -607,7 +607,7 @@ class QuietNodeTest {
               assertEquals(List.of("evict late"), fleet.pods().calls());
             }),
         row(
-            "I4 a node whose list still runs is not decided on",
+            "a node whose list still runs is not decided on",
             () -> {
               TestFleet fleet = rebooting("n1").settleUntilCordoned();
               fleet.pods().calls();
@@ -620,14 +620,14 @@ class QuietNodeTest {
   static Stream<Arguments> departures() {
     return Row.table(
         row(
-            "I77 a deletion while the node is held gives it back",
+            "a deletion while the node is held gives it back",
             () -> {
               TestFleet fleet = guarded("n1").runToTheEnd().delete("nw").settle();
               assertFalse(fleet.exists("nw"));
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "I77 unless others hold it",
+            "unless others hold it",
             () -> {
               TestFleet fleet =
                   guarded("n1").runToTheEnd().cordonOf("n1", "nw2", true).delete("nw").settle();
@@ -635,7 +635,7 @@ class QuietNodeTest {
               assertEquals("cordoned by nw2", fleet.cordon("n1"));
             }),
         row(
-            "I86 L97 a node that leaves the selector is given back once its Job has ended",
+            "a node that leaves the selector is given back once its Job has ended",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -651,7 +651,7 @@ class QuietNodeTest {
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
-            "I86 L98 when it comes back it is cordoned and drained again first",
+            "when it comes back it is cordoned and drained again first",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -666,7 +666,7 @@ class QuietNodeTest {
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
-            "I72 a failed post-interrupt keeps the node cordoned",
+            "a failed post-interrupt keeps the node cordoned",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(reboot()).settle();
               fleet.complete("n1", "p").settle().complete("n1", "p").settle();
@@ -677,7 +677,7 @@ class QuietNodeTest {
               assertEquals("cordoned by nw", fleet.cordon("n1"));
             }),
         row(
-            "I12 cordoned by us and then by a person, the node is schedulable at the end",
+            "cordoned by us and then by a person, the node is schedulable at the end",
             () -> {
               TestFleet fleet = rebooting("n1").settleUntilCordoned().cordon("n1", true);
               fleet.pods().gone("web");
@@ -685,7 +685,7 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "I15 an unreadable record keeps what is recorded of the drain",
+            "an unreadable record keeps what is recorded of the drain",
             () -> {
               TestFleet fleet = refused();
               fleet.record("n1", "nw", new NodeState.Unreadable("no JSON")).settle();
@@ -693,7 +693,7 @@ class QuietNodeTest {
               assertTrue(fleet.condition("nw", "DrainBlocked").isPresent());
             }),
         row(
-            "LM2 I2 a package that is ready for its interrupt waits for the drain all the same",
+            "a package that is ready for its interrupt waits for the drain all the same",
             () -> {
               TestFleet fleet = rebooting("n1");
               fleet.pendingEntry("n1", "nw", P, Stage.CONFIG, StageState.COMPLETE);

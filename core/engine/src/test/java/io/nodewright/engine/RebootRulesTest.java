@@ -40,7 +40,7 @@ class RebootRulesTest {
   static Stream<Arguments> rebooting() {
     return Row.table(
         row(
-            "L89 without REAPPLY_ON_REBOOT only the boot ID is recorded",
+            "without REAPPLY_ON_REBOOT only the boot ID is recorded",
             () -> {
               TestFleet fleet = fleet(false).runToTheEnd().reboot("n1").settle();
               assertEquals(
@@ -49,14 +49,14 @@ class RebootRulesTest {
               assertEquals(0, fleet.nodesAtWork().size());
             }),
         row(
-            "L89 a node that is seen for the first time is recorded, and nothing else",
+            "a node that is seen for the first time is recorded, and nothing else",
             () -> {
               TestFleet fleet = fleet(true).settle();
               assertEquals("boot-n1", fleet.published("nw").nodeBootIds().get("n1"));
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "L90 a node that failed and starts over after a reboot keeps its place",
+            "a node that failed and starts over after a reboot keeps its place",
             () -> {
               TestFleet fleet = fleet(true).nodes("n2");
               fleet.edit("nw", nw().budget(new Budget.Count(1))).settle();
@@ -67,7 +67,7 @@ class RebootRulesTest {
               assertEquals("none", fleet.running("n2", "p"));
             }),
         row(
-            "L90 Jobs, then the record, then the boot ID, then apply; each is seen before the next",
+            "Jobs, then the record, then the boot ID, then apply; each is seen before the next",
             () -> {
               TestFleet fleet = fleet(true).runToTheEnd().reboot("n1");
               fleet.pass("nw");
@@ -87,7 +87,7 @@ class RebootRulesTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "L90 a complete Job that is not recorded yet goes with the others",
+            "a complete Job that is not recorded yet goes with the others",
             () -> {
               TestFleet fleet = fleet(true).settle().complete("n1", "p").reboot("n1");
               fleet.pass("nw");
@@ -96,7 +96,7 @@ class RebootRulesTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "L90 stopped after any write it ends the same",
+            "stopped after any write it ends the same",
             () ->
                 IntStream.range(0, 16)
                     .forEach(
@@ -109,7 +109,7 @@ class RebootRulesTest {
                               fleet.published("nw").nodeBootIds().get("n1"));
                         })),
         row(
-            "L90 other nodes are not touched, and a member stays one",
+            "other nodes are not touched, and a member stays one",
             () -> {
               TestFleet fleet = fleet(true).nodes("n2").settle();
               String before = fleet.job("n2", "p").orElseThrow().uid();
@@ -119,7 +119,7 @@ class RebootRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "L90 a reset waits for the end of an uninstall that has begun",
+            "a reset waits for the end of an uninstall that has begun",
             () -> {
               TestFleet fleet = fleet(true).edit("nw", uninstallable(false)).runToTheEnd();
               fleet.edit("nw", uninstallable(true)).settle().reboot("n1").settle();
@@ -131,7 +131,7 @@ class RebootRulesTest {
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
             }),
         row(
-            "L90 R93 an uninstall that reboots the node ends before the node is gated and reset",
+            "an uninstall that reboots the node ends before the node is gated and reset",
             () -> {
               TestFleet fleet = fleet(true).edit("nw", rebooting(false)).runToTheEnd();
               fleet.edit("nw", rebooting(true)).settle().complete("n1", "p");
@@ -142,7 +142,7 @@ class RebootRulesTest {
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
             }),
         row(
-            "L90 what an uninstall left over of an older version stays, all else is reset",
+            "what an uninstall left over of an older version stays, all else is reset",
             () -> {
               TestFleet fleet = fleet(true).runToTheEnd();
               PackageRecord old =
@@ -168,7 +168,7 @@ class RebootRulesTest {
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
             }),
         row(
-            "L90 a deletion applies nothing again: what is to be uninstalled keeps its record",
+            "a deletion applies nothing again: what is to be uninstalled keeps its record",
             () -> {
               TestFleet fleet = fleet(true).edit("nw", uninstallable(false)).runToTheEnd();
               fleet.delete("nw").reboot("n1").settle();
@@ -176,7 +176,7 @@ class RebootRulesTest {
               assertEquals("uninstall", fleet.running("n1", "p"));
             }),
         row(
-            "L102 a record that cannot be read is reset when it is repaired",
+            "a record that cannot be read is reset when it is repaired",
             () -> {
               TestFleet fleet = fleet(true).runToTheEnd();
               NodeState good = fleet.view("n1").record("nw").state();
@@ -187,7 +187,7 @@ class RebootRulesTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "L84 a paused NodeWright's node is reset too, and starts after the resume",
+            "a paused NodeWright's node is reset too, and starts after the resume",
             () -> {
               TestFleet fleet = fleet(true).runToTheEnd().edit("nw", nw().paused()).settle();
               fleet.reboot("n1").settle();

@@ -44,7 +44,7 @@ class RecordRulesTest {
   static Stream<Arguments> writing() {
     return Row.table(
         row(
-            "LW1 LW2 a lost status costs nothing but memory: no stage runs",
+            "a lost status costs nothing but memory: no stage runs",
             () -> {
               TestFleet fleet = one().runToTheEnd().loseStatus("nw").settle();
               assertEquals(List.of(), fleet.nodesAtWork());
@@ -52,7 +52,7 @@ class RecordRulesTest {
               assertEquals("1/1", fleet.published("nw").completeNodes());
             }),
         row(
-            "LW2 a write names only the members that it means to change",
+            "a write names only the members that it means to change",
             () -> {
               TestFleet fleet = one().settle();
               fleet.entry("n1", "nw", "q|1.0.0", Stage.CONFIG, StageState.COMPLETE);
@@ -60,7 +60,7 @@ class RecordRulesTest {
               assertEquals(List.of(new PackageRef("p", "1.0.0")), put(fleet));
             }),
         row(
-            "LW3 J53 the record is stored before the Job is created, beside current metadata",
+            "the record is stored before the Job is created, beside current metadata",
             () -> {
               TestFleet fleet = one();
               List<Class<?>> order = List.of();
@@ -76,7 +76,7 @@ class RecordRulesTest {
                       < order.indexOf(Action.CreateStageJob.class));
             }),
         row(
-            "LW4 a result is stored before its Job is marked",
+            "a result is stored before its Job is marked",
             () -> {
               TestFleet fleet = one().settle().complete("n1", "p");
               fleet.pass("nw");
@@ -87,7 +87,7 @@ class RecordRulesTest {
                       < order.indexOf(Action.MarkJobProcessed.class));
             }),
         row(
-            "LW7 L22 a stage change takes image and restarts anew",
+            "a stage change takes image and restarts anew",
             () -> {
               TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
               fleet.complete("n1", "p").pass("nw");
@@ -97,7 +97,7 @@ class RecordRulesTest {
               assertEquals("other/p", image(fleet));
             }),
         row(
-            "L22 an edited image runs nothing on a done package and stays unrecorded",
+            "an edited image runs nothing on a done package and stays unrecorded",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").image("other/p"))).settle();
@@ -105,13 +105,13 @@ class RecordRulesTest {
               assertEquals("example/p", image(fleet));
             }),
         row(
-            "LR1 LD1 an absent member means not installed",
+            "an absent member means not installed",
             () -> {
               TestFleet fleet = one().runToTheEnd().record("n1", "nw", NodeState.EMPTY).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "LR7 a record that would outgrow its node is not begun, and what to do is said",
+            "a record that would outgrow its node is not begun, and what to do is said",
             () -> {
               TestFleet fleet = one();
               SortedMap<String, String> huge = new TreeMap<>(Map.of("x", "y".repeat(192 * 1024)));
@@ -123,7 +123,7 @@ class RecordRulesTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "LR7 nor is its node cordoned or drained for it",
+            "nor is its node cordoned or drained for it",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -139,7 +139,7 @@ class RecordRulesTest {
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(
-            "LW2 a node's metadata is written anew when only the packages change",
+            "a node's metadata is written anew when only the packages change",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.edit("nw", aNodeWright("nw")).pass("nw");
@@ -147,7 +147,7 @@ class RecordRulesTest {
               assertTrue(fleet.settle().pass("nw").quiet());
             }),
         row(
-            "L85 metadata is current when a Job is resumed",
+            "metadata is current when a Job is resumed",
             () -> {
               TestFleet fleet = one().settle().edit("nw", nw().paused()).settle();
               fleet.edit("nw", nw()).pass("nw");
@@ -161,13 +161,13 @@ class RecordRulesTest {
   static Stream<Arguments> defined() {
     return Row.table(
         row(
-            "LD2 LD4 a package whose uninstall is asked for and done counts no more",
+            "a package whose uninstall is asked for and done counts no more",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(enabled(true)).settle();
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "LD3 LD7 a node with a package in its uninstall cycle is not complete",
+            "a node with a package in its uninstall cycle is not complete",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
@@ -175,14 +175,14 @@ class RecordRulesTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "LD6 complete at apply is not done",
+            "complete at apply is not done",
             () -> {
               TestFleet fleet = one().settle().edit("nw", nw().disabled());
               fleet.complete("n1", "p").settle();
               assertEquals("0/1", fleet.published("nw").completeNodes());
             }),
         row(
-            "LD8 a timed-out package does not run, its siblings do",
+            "a timed-out package does not run, its siblings do",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(pq()).settle();
               fleet.failAttempt("n1", "p").settle();
@@ -192,13 +192,13 @@ class RecordRulesTest {
               assertEquals("config", fleet.running("n1", "q"));
             }),
         row(
-            "LD10 a node out of its batch starts nothing",
+            "a node out of its batch starts nothing",
             () -> {
               TestFleet fleet = one().ignore("n1", true).settle();
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
-            "LD12 versions order as semantic versions, short forms and v included",
+            "versions order as semantic versions, short forms and v included",
             () -> {
               assertTrue(Version.lower("1.2.3-rc.1", "1.2.3"));
               assertTrue(Version.lower("v1.9", "1.10.0"));
@@ -211,7 +211,7 @@ class RecordRulesTest {
   static Stream<Arguments> depending() {
     return Row.table(
         row(
-            "LG1 a dependency that names nothing is never met, and that is said",
+            "a dependency that names nothing is never met, and that is said",
             () -> {
               TestFleet fleet = fleet(aPackage("p", "1.0.0").dependsOn("gone", "1.0.0")).settle();
               assertEquals("none", fleet.at("n1", "nw", P));
@@ -219,7 +219,7 @@ class RecordRulesTest {
                   "DependencyMissing", fleet.condition("nw", "Blocked").orElseThrow().reason());
             }),
         row(
-            "LG1 a dependency at another version than the spec's names nothing",
+            "a dependency at another version than the spec's names nothing",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -229,7 +229,7 @@ class RecordRulesTest {
               assertEquals("none", fleet.at("n1", "nw", "q|1.0.0"));
             }),
         row(
-            "LG3 a done package does not run again because its dependency upgraded",
+            "a done package does not run again because its dependency upgraded",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(chain("1.0.0")).runToTheEnd();
@@ -240,7 +240,7 @@ class RecordRulesTest {
               assertEquals("config/complete", fleet.at("n1", "nw", "q|1.0.0"));
             }),
         row(
-            "LG4 a package whose dependency stops being done ends its stage and waits",
+            "a package whose dependency stops being done ends its stage and waits",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(chain("1.0.0")).settle();
               fleet.complete("n1", "p").settle().complete("n1", "p").settle();
@@ -252,7 +252,7 @@ class RecordRulesTest {
               assertEquals("WAITS_FOR_DEPENDENCY", fleet.verdict("n1", "q"));
             }),
         row(
-            "LG5 all that may run starts in one pass, in name order",
+            "all that may run starts in one pass, in name order",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(pq());
               List<String> created = List.of();
@@ -267,7 +267,7 @@ class RecordRulesTest {
               assertEquals(List.of("p", "q"), created);
             }),
         row(
-            "LG6 packages that depend on themselves never start, and that is said",
+            "packages that depend on themselves never start, and that is said",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -285,7 +285,7 @@ class RecordRulesTest {
   static Stream<Arguments> never() {
     return Row.table(
         row(
-            "LX2 the archive of an earlier failure does not make a complete stage erroring",
+            "the archive of an earlier failure does not make a complete stage erroring",
             () -> {
               TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
               fleet.complete("n1", "p").settle();
@@ -294,7 +294,7 @@ class RecordRulesTest {
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "LX4 the next Job of a package waits until the last one is gone",
+            "the next Job of a package waits until the last one is gone",
             () -> {
               TestFleet fleet = one().settle().deletionsTakeTime();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
@@ -304,7 +304,7 @@ class RecordRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "LX4 what a Job comes to while it is being deleted counts for nothing",
+            "what a Job comes to while it is being deleted counts for nothing",
             () -> {
               TestFleet fleet = one().settle().deletionsTakeTime();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
@@ -314,7 +314,7 @@ class RecordRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "LX7 LX9 an uninstall never begins beside a stage in progress",
+            "an uninstall never begins beside a stage in progress",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(enabled(false)).settle();
               fleet.edit("nw", enabled(true)).settle();
@@ -323,7 +323,7 @@ class RecordRulesTest {
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
             }),
         row(
-            "LX9 nothing starts while paused, disabled, ignored or unreadable",
+            "nothing starts while paused, disabled, ignored or unreadable",
             () -> {
               for (TestFleet held :
                   List.of(
@@ -335,7 +335,7 @@ class RecordRulesTest {
               }
             }),
         row(
-            "LX10 a leftover outlives all that happens beside it",
+            "a leftover outlives all that happens beside it",
             () -> {
               TestFleet fleet = one().settle();
               fleet.entry("n1", "nw", "q|9.9.9", Stage.APPLY, StageState.ERRORING);
@@ -345,7 +345,7 @@ class RecordRulesTest {
               assertEquals("apply/erroring", fleet.at("n1", "nw", "q|9.9.9"));
             }),
         row(
-            "LX13 LF6 LF7 a deletion leaves what belongs to another NodeWright",
+            "a deletion leaves what belongs to another NodeWright",
             () -> {
               TestFleet fleet =
                   one().nodeWright(aNodeWright("other").with(aPackage("p", "1.0.0"))).runToTheEnd();
@@ -356,7 +356,7 @@ class RecordRulesTest {
               assertTrue(fleet.view("n1").conditionsOf("other").present());
             }),
         row(
-            "LX15 LF5 LF8 the finalizer stays until the last enabled package is gone",
+            "the finalizer stays until the last enabled package is gone",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1", "n2").nodeWright(enabled(false)).runToTheEnd();
@@ -368,7 +368,7 @@ class RecordRulesTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "LF5 a stage in flight that lost its Job ends before the uninstall, in a deletion too",
+            "a stage in flight that lost its Job ends before the uninstall, in a deletion too",
             () -> {
               for (Stage stage : List.of(Stage.APPLY, Stage.CONFIG, Stage.POST_INTERRUPT)) {
                 TestFleet fleet =
@@ -382,7 +382,7 @@ class RecordRulesTest {
               }
             }),
         row(
-            "LF5 a node whose other packages stand half done frees its place in a deletion",
+            "a node whose other packages stand half done frees its place in a deletion",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -400,7 +400,7 @@ class RecordRulesTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "LX16 observedGeneration moves with completion alone",
+            "observedGeneration moves with completion alone",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "2.0.0")));
@@ -414,7 +414,7 @@ class RecordRulesTest {
               assertEquals(2, fleet.published("nw").observedGeneration());
             }),
         row(
-            "LF1 LP4 nothing is touched before the finalizer is there",
+            "nothing is touched before the finalizer is there",
             () -> {
               TestFleet fleet = one();
               fleet.pass("nw");
@@ -422,7 +422,7 @@ class RecordRulesTest {
               assertTrue(fleet.nodeWright("nw").finalizer());
             }),
         row(
-            "LF2 LF3 LF4 a held deletion is told once",
+            "a held deletion is told once",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
@@ -437,7 +437,7 @@ class RecordRulesTest {
   static Stream<Arguments> uninstallWishes() {
     return Row.table(
         row(
-            "L51 an uninstall of what no node has is told once per generation",
+            "an uninstall of what no node has is told once per generation",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(enabled(true));
               int told = 0;
@@ -448,7 +448,7 @@ class RecordRulesTest {
               assertEquals(1, told);
             }),
         row(
-            "L43 an uninstall that was done is not told as nothing recorded",
+            "an uninstall that was done is not told as nothing recorded",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
@@ -475,7 +475,7 @@ class RecordRulesTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L61 LF2 a repaired record lets the deletion go on",
+            "a repaired record lets the deletion go on",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               NodeState good = fleet.view("n1").record("nw").state();
@@ -491,7 +491,7 @@ class RecordRulesTest {
   static Stream<Arguments> agentImages() {
     return Row.table(
         row(
-            "L105 another agent image replaces the Job of a running stage",
+            "another agent image replaces the Job of a running stage",
             () -> {
               TestFleet fleet = one().settle().complete("n1", "p").settle();
               String before = fleet.job("n1", "p").orElseThrow().uid();
@@ -500,14 +500,14 @@ class RecordRulesTest {
               assertFalse(before.equals(fleet.job("n1", "p").orElseThrow().uid()));
             }),
         row(
-            "L106 on a done package it runs nothing",
+            "on a done package it runs nothing",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").agentImage("example/agent:8"))).settle();
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "L67 it clears a timed-out stage",
+            "it clears a timed-out stage",
             () -> {
               TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();

@@ -29,20 +29,20 @@ class RolloutExamplesTest {
   static Stream<Arguments> ramps() {
     return Row.table(
         ramp("X1", RolloutExample.of(linear(1, 1), 10), 1, 2, 3, 4),
-        ramp("X2 R28", RolloutExample.of(linear(1, 1), new Budget.Count(4), 8), 1, 2, 3, 2),
+        ramp("R28", RolloutExample.of(linear(1, 1), new Budget.Count(4), 8), 1, 2, 3, 2),
         ramp("X3", RolloutExample.of(linear(5, 5), 40), 5, 10, 15, 10),
-        ramp("X4 R29", RolloutExample.of(exponential(1, 2), 20), 1, 2, 4, 8, 5),
+        ramp("R29", RolloutExample.of(exponential(1, 2), 20), 1, 2, 4, 8, 5),
         ramp("X5", RolloutExample.of(exponential(2, 3), 50), 2, 6, 18, 24),
         ramp("X6", RolloutExample.of(fixed(5), 12), 5, 5, 2),
-        ramp("X7 without a policy", RolloutExample.flat(new Budget.Count(3), 8), 3, 3, 2),
+        ramp("without a policy", RolloutExample.flat(new Budget.Count(3), 8), 3, 3, 2),
         ramp(
-            "X7 without a strategy",
+            "without a strategy",
             RolloutExample.of(new Strategy.None(), new Budget.Count(3), 8),
             3,
             3,
             2),
         row(
-            "X8 ten percent of 25: twelve times two, then one",
+            "ten percent of 25: twelve times two, then one",
             () -> {
               List<Integer> sizes = new ArrayList<>(Collections.nCopies(12, 2));
               sizes.add(1);
@@ -51,13 +51,13 @@ class RolloutExamplesTest {
               assertEquals(sizes, example.run().sizes());
             }),
         ramp(
-            "X9 the ceiling is no clamp",
+            "the ceiling is no clamp",
             RolloutExample.of(exponential(1, 2), new Budget.Count(2), 5),
             1,
             2,
             2),
         row(
-            "X9 R28 nor with nine nodes; it is reported as given",
+            "nor with nine nodes; it is reported as given",
             () -> {
               RolloutExample example =
                   RolloutExample.of(exponential(1, 2), new Budget.Count(2), 9).run();
@@ -69,7 +69,7 @@ class RolloutExamplesTest {
   static Stream<Arguments> failures() {
     return Row.table(
         row(
-            "X10 linear 4+2 over 60 nodes, one failure in batch 2",
+            "linear 4+2 over 60 nodes, one failure in batch 2",
             () ->
                 assertEquals(
                     List.of(
@@ -83,7 +83,7 @@ class RolloutExamplesTest {
                         batch(10, 100, 100)),
                     RolloutExample.of(linear(4, 2), 60).failing(2, 1).run().batches())),
         row(
-            "X11 exponential 1x2 over 60 nodes, two failures in batch 4",
+            "exponential 1x2 over 60 nodes, two failures in batch 4",
             () ->
                 assertEquals(
                     List.of(
@@ -97,7 +97,7 @@ class RolloutExamplesTest {
                         batch(17, 100, 100)),
                     RolloutExample.of(exponential(1, 2), 60).failing(4, 2).run().batches())),
         row(
-            "X12 exponential 3x2 over 30 nodes, failures in batches 1 and 2",
+            "exponential 3x2 over 30 nodes, failures in batches 1 and 2",
             () ->
                 assertEquals(
                     List.of(
@@ -114,7 +114,7 @@ class RolloutExamplesTest {
                         .run()
                         .batches())),
         row(
-            "X13 past the safety limit a failed batch stops nothing and shrinks nothing",
+            "past the safety limit a failed batch stops nothing and shrinks nothing",
             () -> {
               RolloutExample example =
                   RolloutExample.of(exponential(1, 2, new Thresholds(100, 1, 50)), 16)
@@ -137,7 +137,7 @@ class RolloutExamplesTest {
     Thresholds twice = new Thresholds(100, 2, 50);
     return Row.table(
         row(
-            "X14 stopped after batch 3, 13 nodes never admitted",
+            "stopped after batch 3, 13 nodes never admitted",
             () -> {
               RolloutExample example =
                   RolloutExample.of(exponential(1, 2, once), 20).failing(3, 1).run();
@@ -147,7 +147,7 @@ class RolloutExamplesTest {
               assertTrue(example.state().shouldStop());
             }),
         row(
-            "X15 stopped by two failed batches in a row",
+            "stopped by two failed batches in a row",
             () -> {
               RolloutExample example =
                   RolloutExample.of(linear(1, 1, twice), 40).failing(3, 1).failing(4, 1).run();
@@ -157,7 +157,7 @@ class RolloutExamplesTest {
               assertTrue(example.state().shouldStop());
             }),
         row(
-            "X16 a passed batch between them breaks the streak",
+            "a passed batch between them breaks the streak",
             () -> {
               RolloutExample example =
                   RolloutExample.of(linear(1, 1, twice), 40).failing(3, 1).failing(5, 1).run();
@@ -166,14 +166,14 @@ class RolloutExamplesTest {
               assertFalse(example.state().shouldStop());
             }),
         row(
-            "X17 at the safety limit it does not stop",
+            "at the safety limit it does not stop",
             () -> {
               RolloutExample example = RolloutExample.of(linear(1, 1, once), 2).failing(1, 1).run();
               assertEquals(List.of(batch(1, 0, 50), batch(1, 100, 100)), example.batches());
               assertFalse(example.state().shouldStop());
             }),
         row(
-            "X18 with a safety limit of 100 it does",
+            "with a safety limit of 100 it does",
             () -> {
               RolloutExample example =
                   RolloutExample.of(linear(1, 1, new Thresholds(100, 1, 100)), 2)
@@ -187,13 +187,13 @@ class RolloutExamplesTest {
   static Stream<Arguments> thresholds() {
     return Row.table(
         row(
-            "X19 four of five pass a threshold of 80",
+            "four of five pass a threshold of 80",
             () -> assertFalse(scored(5, 80, 1, 0).state().lastBatchFailed())),
         row(
-            "X20 and miss one of 81",
+            "and miss one of 81",
             () -> assertTrue(scored(5, 81, 1, 0).state().lastBatchFailed())),
         row(
-            "X21 a blocked member is left out: nine of nine",
+            "a blocked member is left out: nine of nine",
             () -> {
               RolloutExample example = scored(10, 100, 0, 1);
               assertEquals(100, example.batches().getFirst().score());
@@ -201,21 +201,21 @@ class RolloutExamplesTest {
               assertEquals(10, example.state().lastBatchSize());
             }),
         row(
-            "X22 one complete, one failed, one blocked: 50",
+            "one complete, one failed, one blocked: 50",
             () -> {
               RolloutExample example = scored(3, 50, 1, 1);
               assertEquals(50, example.batches().getFirst().score());
               assertFalse(example.state().lastBatchFailed());
             }),
         row(
-            "X23 R45 a batch that is wholly blocked is not scored, others take its place",
+            "a batch that is wholly blocked is not scored, others take its place",
             () -> {
               RolloutExample example = RolloutExample.of(fixed(2), 4).blocking(1, 2).run();
               assertEquals(List.of(batch(2, -1, 0), batch(2, 100, 50)), example.batches());
               assertEquals(2, example.state().currentBatch());
             }),
         row(
-            "X24 a threshold of 90 lets one of ten and one of fifteen fail",
+            "a threshold of 90 lets one of ten and one of fifteen fail",
             () -> {
               RolloutExample example =
                   RolloutExample.of(linear(5, 5, new Thresholds(90, 0, 100)), 60)

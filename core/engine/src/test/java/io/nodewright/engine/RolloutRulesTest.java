@@ -42,12 +42,12 @@ class RolloutRulesTest {
   static Stream<Arguments> selecting() {
     return Row.table(
         row(
-            "R1 without a selector every node is in scope and admitted at once",
+            "without a selector every node is in scope and admitted at once",
             () ->
                 assertEquals(
                     List.of("n1", "n2", "n3", "n4", "n5"), fleet(5).settle().nodesAtWork())),
         row(
-            "R2 a node relabelled into scope is enrolled",
+            "a node relabelled into scope is enrolled",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -59,7 +59,7 @@ class RolloutRulesTest {
               assertEquals(List.of("n1"), fleet.nodesAtWork());
             }),
         row(
-            "R3 an idle member relabelled out loses its entry",
+            "an idle member relabelled out loses its entry",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -73,7 +73,7 @@ class RolloutRulesTest {
               assertEquals("apply/complete", fleet.at("n1", "nw", "p|1.0.0"));
             }),
         row(
-            "R5 the ignore label blocks an unfinished node and is named",
+            "the ignore label blocks an unfinished node and is named",
             () -> {
               TestFleet fleet =
                   new TestFleet().node(aNode("n1").ignored()).nodeWright(nw()).settle();
@@ -84,7 +84,7 @@ class RolloutRulesTest {
               assertTrue(fleet.condition("nw", "NodesIgnored").orElseThrow().holds());
             }),
         row(
-            "R6 a member that is ignored gives up its slot, not its Job",
+            "a member that is ignored gives up its slot, not its Job",
             () -> {
               TestFleet fleet = fleet(3, new Budget.Count(1)).settle();
               assertEquals(List.of("n1"), fleet.nodesAtWork());
@@ -92,7 +92,7 @@ class RolloutRulesTest {
               assertEquals(List.of("n1", "n2"), fleet.nodesAtWork());
             }),
         row(
-            "R7 un-ignored it resumes in its place, before new nodes",
+            "un-ignored it resumes in its place, before new nodes",
             () -> {
               TestFleet fleet = fleet(3, new Budget.Count(1)).settle();
               fleet.ignore("n1", true).settle().complete("n1", "p").settle();
@@ -103,7 +103,7 @@ class RolloutRulesTest {
               assertEquals("none", fleet.running("n3", "p"));
             }),
         row(
-            "R7 a member that another NodeWright took its turn from waits for the one in its place",
+            "a member that another NodeWright took its turn from waits for the one in its place",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -123,7 +123,7 @@ class RolloutRulesTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "R8 an ignored node holds an `all` barrier",
+            "an ignored node holds an `all` barrier",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -136,7 +136,7 @@ class RolloutRulesTest {
               assertEquals(Status.WAITING, fleet.published("other").status());
             }),
         row(
-            "R9 an untolerated taint blocks the node, which still counts",
+            "an untolerated taint blocks the node, which still counts",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -151,7 +151,7 @@ class RolloutRulesTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "R10 tolerated, it is admitted",
+            "tolerated, it is admitted",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -165,7 +165,7 @@ class RolloutRulesTest {
                   fleet.condition("nw", "TaintNotTolerable").orElseThrow().message());
             }),
         row(
-            "R11 PreferNoSchedule never blocks",
+            "PreferNoSchedule never blocks",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -175,7 +175,7 @@ class RolloutRulesTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "R12 a member at work that turns NotReady keeps its slot",
+            "a member at work that turns NotReady keeps its slot",
             () -> {
               TestFleet fleet = fleet(2, new Budget.Count(1)).settle();
               fleet.taint("n1", NOT_READY).settle();
@@ -183,7 +183,7 @@ class RolloutRulesTest {
               assertEquals(List.of("n1"), fleet.nodesAtWork());
             }),
         row(
-            "R12 so it does when its package gets another version meanwhile",
+            "so it does when its package gets another version meanwhile",
             () -> {
               TestFleet fleet = fleet(2, new Budget.Count(1)).settle();
               fleet.taint("n1", NOT_READY);
@@ -193,7 +193,7 @@ class RolloutRulesTest {
               assertEquals(Status.WAITING, fleet.status("n2", "nw"));
             }),
         row(
-            "R14 a NotReady node that is no member is not admitted",
+            "a NotReady node that is no member is not admitted",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").taint("n1", NOT_READY);
               fleet.nodeWright(nw()).settle();
@@ -201,7 +201,7 @@ class RolloutRulesTest {
               assertEquals(Status.BLOCKED, fleet.status("n1", "nw"));
             }),
         row(
-            "R15 a member that failed for good and turns NotReady stays erroring",
+            "a member that failed for good and turns NotReady stays erroring",
             () -> {
               TestFleet fleet = fleet(1).settle();
               fail(fleet, "n1");
@@ -213,7 +213,7 @@ class RolloutRulesTest {
   static Stream<Arguments> budgets() {
     return Row.table(
         row(
-            "R35 a Pod without its Job makes no member of its node, and nobody begins beside it",
+            "a Pod without its Job makes no member of its node, and nobody begins beside it",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -227,17 +227,17 @@ class RolloutRulesTest {
               assertEquals(List.of("n1"), fleet.nodesAtWork());
             }),
         row(
-            "R16 ten percent of five nodes is one",
+            "ten percent of five nodes is one",
             () -> assertEquals(1, ceiling(fleet(5, new Budget.Percent(10))))),
         row(
-            "R17 ignored nodes count",
+            "ignored nodes count",
             () -> {
               TestFleet fleet = fleet(10, new Budget.Percent(25));
               fleet.ignore("n1", true).ignore("n2", true);
               assertEquals(2, ceiling(fleet));
             }),
         row(
-            "R18 a count admits that many",
+            "a count admits that many",
             () -> {
               TestFleet fleet = fleet(6, new Budget.Count(3)).settle();
               assertEquals(List.of("n1", "n2", "n3"), fleet.nodesAtWork());
@@ -245,13 +245,13 @@ class RolloutRulesTest {
               assertEquals(3, compartment(fleet).ceiling());
             }),
         row(
-            "R19 R35 nothing is admitted while a member of the batch runs",
+            "nothing is admitted while a member of the batch runs",
             () -> {
               TestFleet fleet = fleet(6, new Budget.Count(3)).settle().runToTheEndOf("n1");
               assertEquals(List.of("n2", "n3"), fleet.nodesAtWork());
             }),
         row(
-            "R20 a failed member ends its part of the batch and stops nothing",
+            "a failed member ends its part of the batch and stops nothing",
             () -> {
               TestFleet fleet = fleet(6, new Budget.Count(3)).settle();
               fail(fleet, "n1");
@@ -263,14 +263,14 @@ class RolloutRulesTest {
               assertFalse(batch.shouldStop());
             }),
         row(
-            "R22 a count of 0 admits no node",
+            "a count of 0 admits no node",
             () -> {
               TestFleet fleet = fleet(2, new Budget.Count(0)).settle();
               assertEquals(List.of(), fleet.nodesAtWork());
               assertEquals(0, compartment(fleet).ceiling());
             }),
         row(
-            "R36 a failed attempt that is retried ends nothing",
+            "a failed attempt that is retried ends nothing",
             () -> {
               TestFleet fleet = fleet(4, new Budget.Count(1)).settle();
               fleet.failAttempt("n1", "p").settle();
@@ -278,7 +278,7 @@ class RolloutRulesTest {
               assertEquals(1, compartment(fleet).batch().currentBatch());
             }),
         row(
-            "R44 without a threshold it never stops",
+            "without a threshold it never stops",
             () -> {
               TestFleet fleet = fleet(4, new Budget.Count(1)).settle();
               for (int i = 1; i <= 4; i++) {
@@ -288,7 +288,7 @@ class RolloutRulesTest {
               assertEquals(Status.ERRORING, fleet.published("nw").status());
             }),
         row(
-            "R45 a batch that is wholly blocked is refilled under its number",
+            "a batch that is wholly blocked is refilled under its number",
             () -> {
               TestFleet fleet = fleet(4, new Budget.Count(2)).settle();
               fleet.ignore("n1", true).ignore("n2", true).settle();
@@ -296,7 +296,7 @@ class RolloutRulesTest {
               assertEquals(1, compartment(fleet).batch().currentBatch());
             }),
         row(
-            "R46 blocked members are left out of the score",
+            "blocked members are left out of the score",
             () -> {
               TestFleet fleet = fleet(3, new Budget.Count(2)).settle();
               fleet.ignore("n1", true).settle().runToTheEndOf("n2");
@@ -304,7 +304,7 @@ class RolloutRulesTest {
               assertFalse(compartment(fleet).batch().lastBatchFailed());
             }),
         row(
-            "R47 R48 a repeated pass admits and scores nothing twice",
+            "a repeated pass admits and scores nothing twice",
             () -> {
               TestFleet fleet = fleet(6, new Budget.Count(2)).settle();
               assertTrue(fleet.pass("nw").quiet());
@@ -314,7 +314,7 @@ class RolloutRulesTest {
               assertTrue(fleet.pass("nw").quiet());
             }),
         row(
-            "R51 no stage starts before the membership is stored",
+            "no stage starts before the membership is stored",
             () -> {
               TestFleet fleet = fleet(2);
               fleet.pass("nw");
@@ -342,7 +342,7 @@ class RolloutRulesTest {
               assertEquals(List.of("n1", "n2"), two.nodesAtWork());
             }),
         row(
-            "R51 who is through is taken from the membership by a write that nobody waits for",
+            "who is through is taken from the membership by a write that nobody waits for",
             () -> {
               TestFleet fleet = fleet(3).settle().complete("n1", "p").settle().complete("n1", "p");
               for (int pass = 0; fleet.published("nw").nodePriority().size() == 3; pass++) {
@@ -354,7 +354,7 @@ class RolloutRulesTest {
               assertEquals(Set.of("n2", "n3"), fleet.published("nw").nodePriority().keySet());
             }),
         row(
-            "R65 a version change never widens the set of running nodes",
+            "a version change never widens the set of running nodes",
             () -> {
               TestFleet fleet = fleet(10, new Budget.Count(2)).runToTheEnd();
               fleet
@@ -365,7 +365,7 @@ class RolloutRulesTest {
               assertEquals(2, fleet.nodesAtWork().size());
             }),
         row(
-            "R95 R96 serial counts packages, not nodes",
+            "serial counts packages, not nodes",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -380,7 +380,7 @@ class RolloutRulesTest {
   static Stream<Arguments> nodeOrder() {
     return Row.table(
         row(
-            "R53 a node's order stays while others complete",
+            "a node's order stays while others complete",
             () -> {
               TestFleet fleet = fleet(3).settle();
               fleet.runToTheEndOf("n1");
@@ -388,30 +388,30 @@ class RolloutRulesTest {
               assertEquals(1, order(fleet, "n2"));
             }),
         row(
-            "R54 completed nodes leave the map and count in the offset",
+            "completed nodes leave the map and count in the offset",
             () -> {
               TestFleet fleet = fleet(2).runToTheEnd();
               assertEquals(2, fleet.published("nw").nodeOrderOffset());
               assertTrue(fleet.published("nw").nodePriority().isEmpty());
             }),
         row(
-            "R55 a node that joins later goes on counting",
+            "a node that joins later goes on counting",
             () -> {
               TestFleet fleet = fleet(2).runToTheEnd().nodes("n3").settle();
               assertEquals(2, order(fleet, "n3"));
             }),
         row(
-            "R56 a version change starts again at 0",
+            "a version change starts again at 0",
             () -> {
               TestFleet fleet = fleet(2).runToTheEnd();
               fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0"))).settle();
               assertEquals(0, fleet.built("n1", "p", Stage.UPGRADE).orElseThrow().nodeOrder());
             }),
         row(
-            "R58 without a policy Pods have an order too",
+            "without a policy Pods have an order too",
             () -> assertEquals(1, order(fleet(2).settle(), "n2"))),
         row(
-            "R59 a completed rollout resets its batches",
+            "a completed rollout resets its batches",
             () -> {
               TestFleet fleet = fleet(3, new Budget.Count(1)).runToTheEnd();
               assertEquals(BatchState.FIRST, compartment(fleet).batch());
@@ -422,7 +422,7 @@ class RolloutRulesTest {
   static Stream<Arguments> ordering() {
     return Row.table(
         row(
-            "R66 a lower priority number goes first on each node",
+            "a lower priority number goes first on each node",
             () -> {
               TestFleet fleet = two(10, 20).settle();
               assertEquals("none", fleet.at("n1", "other", "q|1.0.0"));
@@ -431,14 +431,14 @@ class RolloutRulesTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "other"));
             }),
         row(
-            "R67 equal priorities go by name",
+            "equal priorities go by name",
             () -> {
               TestFleet fleet = two(10, 10).settle();
               assertEquals("apply", fleet.running("n1", "p"), "nw comes before other");
               assertEquals("none", fleet.running("n1", "q"));
             }),
         row(
-            "R68 `all` holds every node until all are complete",
+            "`all` holds every node until all are complete",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -451,7 +451,7 @@ class RolloutRulesTest {
               assertEquals(Status.WAITING, fleet.published("other").status());
             }),
         row(
-            "R68 a node of it that is not seen any more holds until its own passes have dropped it",
+            "a node of it that is not seen any more holds until its own passes have dropped it",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -467,7 +467,7 @@ class RolloutRulesTest {
               assertEquals("apply", fleet.running("n1", "q"));
             }),
         row(
-            "R69 also on nodes that it does not select",
+            "also on nodes that it does not select",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -480,7 +480,7 @@ class RolloutRulesTest {
               assertEquals("none", fleet.running("n1", "q"));
             }),
         row(
-            "R70 disabled, it holds nobody",
+            "disabled, it holds nobody",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -491,7 +491,7 @@ class RolloutRulesTest {
               assertEquals("apply", fleet.running("n1", "q"));
             }),
         row(
-            "R71 a paused one holds its nodes even where it is complete",
+            "a paused one holds its nodes even where it is complete",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(nw().priority(10)).runToTheEnd();
@@ -502,7 +502,7 @@ class RolloutRulesTest {
               assertEquals("none", fleet.running("n1", "q"));
             }),
         row(
-            "R72 and no others",
+            "and no others",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -515,7 +515,7 @@ class RolloutRulesTest {
               assertEquals("none", fleet.running("n1", "q"));
             }),
         row(
-            "R73 ignored while it waits for order reads blocked",
+            "ignored while it waits for order reads blocked",
             () -> {
               TestFleet fleet = two(10, 20).settle().ignore("n1", true).settle();
               assertEquals(Status.BLOCKED, fleet.status("n1", "other"));
@@ -523,7 +523,7 @@ class RolloutRulesTest {
               assertEquals(Status.WAITING, fleet.status("n1", "other"));
             }),
         row(
-            "R74 a node that waits for order takes no place in a batch",
+            "a node that waits for order takes no place in a batch",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -535,7 +535,7 @@ class RolloutRulesTest {
               assertEquals("apply", fleet.running("n2", "q"));
             }),
         row(
-            "R66 deleted, it holds the nodes where it has something to uninstall, and no others",
+            "deleted, it holds the nodes where it has something to uninstall, and no others",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -554,7 +554,7 @@ class RolloutRulesTest {
               assertEquals("apply", fleet.running("n1", "q"));
             }),
         row(
-            "R66 deleted with a record that cannot be read, it holds that node until it can",
+            "deleted with a record that cannot be read, it holds that node until it can",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(removable()).runToTheEnd();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON"));
@@ -565,7 +565,7 @@ class RolloutRulesTest {
               assertEquals("apply", fleet.complete("n1", "p").settle().running("n1", "q"));
             }),
         row(
-            "R75 paused in mid-stage it keeps slot and entry",
+            "paused in mid-stage it keeps slot and entry",
             () -> {
               TestFleet fleet = fleet(2, new Budget.Count(1)).settle();
               fleet.edit("nw", nw().budget(new Budget.Count(1)).paused()).settle();
@@ -573,7 +573,7 @@ class RolloutRulesTest {
               assertTrue(fleet.published("nw").nodePriority().containsKey("n1"));
             }),
         row(
-            "R76 disabled in mid-stage the Job ends and nothing follows",
+            "disabled in mid-stage the Job ends and nothing follows",
             () -> {
               TestFleet fleet = fleet(1).settle().edit("nw", nw().disabled()).settle();
               fleet.complete("n1", "p").settle();

@@ -42,7 +42,7 @@ class RuntimeRequiredTest {
   static Stream<Arguments> removal() {
     return Row.table(
         row(
-            "R77 a node loses its taint when it is complete, whatever the others do",
+            "a node loses its taint when it is complete, whatever the others do",
             () -> {
               TestFleet fleet = gated("n1", "n2").nodeWright(nw()).settle();
               fleet.runToTheEndOf("n1");
@@ -50,7 +50,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(TAINT), fleet.view("n2").taints());
             }),
         row(
-            "R78 it stays while one of two is not complete, and says for whom",
+            "it stays while one of two is not complete, and says for whom",
             () -> {
               TestFleet fleet =
                   gated("n1").nodeWright(nw()).nodeWright(other().paused()).runToTheEnd();
@@ -64,7 +64,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "R78 a paused one keeps it also where it is complete",
+            "a paused one keeps it also where it is complete",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(nw()).runToTheEnd().taint("n1", TAINT);
@@ -74,7 +74,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "R78 a disabled one is left out; where only that is left the taint stays",
+            "a disabled one is left out; where only that is left the taint stays",
             () -> {
               TestFleet fleet =
                   gated("n1").nodeWright(nw().disabled()).nodeWright(plain()).runToTheEnd();
@@ -83,7 +83,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "R79 the legacy taint is tolerated, goes at completion, and adds no other",
+            "the legacy taint is tolerated, goes at completion, and adds no other",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").taint("n1", LEGACY);
               fleet.nodeWright(nw().autoTainting()).settle();
@@ -93,7 +93,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "R79 both go in one write, and what others put there stays",
+            "both go in one write, and what others put there stays",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(nw().autoTainting()).runToTheEnd();
@@ -101,7 +101,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(FOREIGN), fleet.view("n1").taints());
             }),
         row(
-            "R80 a taint with another key, value or effect is never taken off",
+            "a taint with another key, value or effect is never taken off",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw()).runToTheEnd();
               Taint value = new Taint(TAINT.key(), "other", TAINT.effect());
@@ -110,7 +110,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(FOREIGN, value, effect), fleet.view("n1").taints());
             }),
         row(
-            "R87 a taint that waits for nobody stays",
+            "a taint that waits for nobody stays",
             () -> {
               TestFleet fleet =
                   gated("n1")
@@ -121,7 +121,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
             }),
         row(
-            "R88 it goes once the one that was not complete is deleted",
+            "it goes once the one that was not complete is deleted",
             () -> {
               TestFleet fleet =
                   gated("n1").nodeWright(nw()).nodeWright(other().paused()).runToTheEnd();
@@ -133,7 +133,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "R88 with all of them deleted it stays",
+            "with all of them deleted it stays",
             () -> {
               TestFleet fleet = gated("n1").nodeWright(nw()).settle();
               fleet.delete("nw").runToTheEnd();
@@ -145,7 +145,7 @@ class RuntimeRequiredTest {
   static Stream<Arguments> newNodes() {
     return Row.table(
         row(
-            "R82 a new node gets taint and mark in one write, before anything else",
+            "a new node gets taint and mark in one write, before anything else",
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw().autoTainting()).settle();
               fleet.nodeWright(plain()).settle().nodes("n1");
@@ -164,7 +164,7 @@ class RuntimeRequiredTest {
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "R82 also while paused, and not while disabled",
+            "also while paused, and not while disabled",
             () -> {
               assertEquals(
                   List.of(TAINT),
@@ -174,14 +174,14 @@ class RuntimeRequiredTest {
                   taintsOfNewNode(new TestFleet().nodeWright(nw().autoTainting().disabled())));
             }),
         row(
-            "R83 a node that carries anything of ours is not new",
+            "a node that carries anything of ours is not new",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(plain()).runToTheEnd();
               fleet.nodeWright(nw().autoTainting()).settle();
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "R84 where the taint is denied the node is in no count and holds nobody back",
+            "where the taint is denied the node is in no count and holds nobody back",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -202,7 +202,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
             }),
         row(
-            "R85 after a reset from the command line it is not tainted again",
+            "after a reset from the command line it is not tainted again",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(nw().autoTainting()).runToTheEnd();
@@ -211,13 +211,13 @@ class RuntimeRequiredTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "R86 without runtimeRequired nothing is tainted",
+            "without runtimeRequired nothing is tainted",
             () ->
                 assertEquals(
                     List.of(),
                     taintsOfNewNode(new TestFleet().nodeWright(plain().autoTainting())))),
         row(
-            "R82 the node is new for the one that selects it, once",
+            "the node is new for the one that selects it, once",
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw().autoTainting());
               fleet.nodeWright(other().autoTainting()).settle().nodes("n1");
@@ -231,7 +231,7 @@ class RuntimeRequiredTest {
   static Stream<Arguments> cordon() {
     return Row.table(
         row(
-            "I82 the write that takes the taint off cordons where that is asked for",
+            "the write that takes the taint off cordons where that is asked for",
             () -> {
               TestFleet fleet =
                   gated("n1").nodeWright(nw().cordoningAfter()).nodeWright(other()).runToTheEnd();
@@ -240,7 +240,7 @@ class RuntimeRequiredTest {
               assertTrue(fleet.view("n1").persistentCordon());
             }),
         row(
-            "I82 I83 an own cordon is given back before, not after",
+            "an own cordon is given back before, not after",
             () -> {
               TestFleet fleet = gated("n1").nodeWright(rebooting().cordoningAfter()).runToTheEnd();
               assertEquals(List.of(), fleet.view("n1").taints());
@@ -248,7 +248,7 @@ class RuntimeRequiredTest {
               assertTrue(fleet.view("n1").persistentCordon());
             }),
         row(
-            "I85 a node without the taint is not cordoned, nor one whose NodeWright gates nothing",
+            "a node without the taint is not cordoned, nor one whose NodeWright gates nothing",
             () -> {
               TestFleet untainted =
                   new TestFleet().nodes("n1").nodeWright(nw().cordoningAfter()).runToTheEnd();
@@ -258,7 +258,7 @@ class RuntimeRequiredTest {
               assertFalse(gates.view("n1").unschedulable());
             }),
         row(
-            "I84 lifted by somebody, the mark goes and it is not cordoned again",
+            "lifted by somebody, the mark goes and it is not cordoned again",
             () -> {
               TestFleet fleet = gated("n1").nodeWright(nw().cordoningAfter()).runToTheEnd();
               fleet.cordon("n1", false).settle();
@@ -270,14 +270,14 @@ class RuntimeRequiredTest {
   static Stream<Arguments> reboots() {
     return Row.table(
         row(
-            "R89 without REAPPLY_ON_REBOOT a reboot resets nothing",
+            "without REAPPLY_ON_REBOOT a reboot resets nothing",
             () -> {
               TestFleet fleet = done(false).reboot("n1").settle();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "R90 record and Jobs go, the cordon stays, the boot ID is stored last",
+            "record and Jobs go, the cordon stays, the boot ID is stored last",
             () -> {
               TestFleet fleet = done(true).cordonOf("n1", "nw", true).reboot("n1");
               fleet.edit("nw", nw());
@@ -290,7 +290,7 @@ class RuntimeRequiredTest {
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
             }),
         row(
-            "R91 a reset that is lost is done again before the boot ID is stored",
+            "a reset that is lost is done again before the boot ID is stored",
             () -> {
               TestFleet fleet = done(true).edit("nw", nw()).settle().reboot("n1").killAfter(0);
               fleet.pass("nw");
@@ -300,7 +300,7 @@ class RuntimeRequiredTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "R92 the taint is back before the reset, and goes after the re-run",
+            "the taint is back before the reset, and goes after the re-run",
             () -> {
               TestFleet fleet = done(true).reboot("n1");
               fleet.pass("nw");
@@ -316,7 +316,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "L92 R93 where the taint is denied the record stays, nothing starts, the slot is kept",
+            "where the taint is denied the record stays, nothing starts, the slot is kept",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -341,14 +341,14 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "R94 a first sight stores the boot ID and resets nothing",
+            "a first sight stores the boot ID and resets nothing",
             () -> {
               TestFleet fleet = done(true);
               assertEquals("boot-n1", fleet.published("nw").nodeBootIds().get("n1"));
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "R97 I88 an own reboot that the host forgot is recorded complete without a Job",
+            "an own reboot that the host forgot is recorded complete without a Job",
             () -> {
               TestFleet fleet =
                   new TestFleet().settings(reapply(true)).nodes("n1").nodeWright(rebooting());

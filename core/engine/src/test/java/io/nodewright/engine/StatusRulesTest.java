@@ -38,21 +38,21 @@ class StatusRulesTest {
   /// Each row holds together with every row below it: the first one wins.
   static Stream<Arguments> table7_1() {
     return Stream.of(
-        arguments("LN1 unreadable", from(1), UNKNOWN),
-        arguments("LN2 paused, complete nodes too", from(2), PAUSED),
-        arguments("LN3 complete", from(3), COMPLETE),
-        arguments("LN4 disabled", from(4), DISABLED),
-        arguments("LN5 ignored", from(5), BLOCKED),
+        arguments("unreadable", from(1), UNKNOWN),
+        arguments("paused, complete nodes too", from(2), PAUSED),
+        arguments("complete", from(3), COMPLETE),
+        arguments("disabled", from(4), DISABLED),
+        arguments("ignored", from(5), BLOCKED),
         arguments(
-            "LN6 tainted",
+            "tainted",
             new NodeStatusRule(false, false, false, false, false, true, true, false, true, true),
             BLOCKED),
-        arguments("LN6 a failure outranks a taint", from(6), ERRORING),
-        arguments("LN7 waits for order", from(7), WAITING),
-        arguments("LN8 timed out", from(8), ERRORING),
-        arguments("LN9 policy missing", from(9), UNKNOWN),
-        arguments("LN10 begun", from(10), IN_PROGRESS),
-        arguments("LN11 otherwise", from(11), WAITING));
+        arguments("a failure outranks a taint", from(6), ERRORING),
+        arguments("waits for order", from(7), WAITING),
+        arguments("timed out", from(8), ERRORING),
+        arguments("policy missing", from(9), UNKNOWN),
+        arguments("begun", from(10), IN_PROGRESS),
+        arguments("otherwise", from(11), WAITING));
   }
 
   private static NodeStatusRule from(int row) {
@@ -79,34 +79,34 @@ class StatusRulesTest {
   /// The worked truth table of 02 §7.2.
   static Stream<Arguments> table7_2() {
     return Stream.of(
-        up("LS3 no node", List.of(), COMPLETE),
-        up("LS3 all complete", List.of(COMPLETE, COMPLETE, COMPLETE), COMPLETE),
-        up("LS6 one in progress", List.of(COMPLETE, IN_PROGRESS, WAITING), IN_PROGRESS),
-        up("LS6 in progress beats erroring", List.of(COMPLETE, ERRORING, IN_PROGRESS), IN_PROGRESS),
-        up("LS7 erroring", List.of(COMPLETE, ERRORING, ERRORING), ERRORING),
-        up("LS7 erroring beats waiting", List.of(COMPLETE, ERRORING, WAITING), ERRORING),
-        up("LS8 blocked beats waiting", List.of(COMPLETE, BLOCKED, WAITING), BLOCKED),
-        up("LS7 erroring beats blocked", List.of(BLOCKED, ERRORING), ERRORING),
-        up("LS9 waiting", List.of(WAITING, WAITING), WAITING),
-        up("LS9 waiting beats unknown", List.of(UNKNOWN, WAITING), WAITING),
-        up("LS10 unknown", List.of(UNKNOWN, UNKNOWN), UNKNOWN),
-        arguments("LS1 paused", true, false, false, false, List.of(COMPLETE, COMPLETE), PAUSED),
+        up("no node", List.of(), COMPLETE),
+        up("all complete", List.of(COMPLETE, COMPLETE, COMPLETE), COMPLETE),
+        up("one in progress", List.of(COMPLETE, IN_PROGRESS, WAITING), IN_PROGRESS),
+        up("in progress beats erroring", List.of(COMPLETE, ERRORING, IN_PROGRESS), IN_PROGRESS),
+        up("erroring", List.of(COMPLETE, ERRORING, ERRORING), ERRORING),
+        up("erroring beats waiting", List.of(COMPLETE, ERRORING, WAITING), ERRORING),
+        up("blocked beats waiting", List.of(COMPLETE, BLOCKED, WAITING), BLOCKED),
+        up("erroring beats blocked", List.of(BLOCKED, ERRORING), ERRORING),
+        up("waiting", List.of(WAITING, WAITING), WAITING),
+        up("waiting beats unknown", List.of(UNKNOWN, WAITING), WAITING),
+        up("unknown", List.of(UNKNOWN, UNKNOWN), UNKNOWN),
+        arguments("paused", true, false, false, false, List.of(COMPLETE, COMPLETE), PAUSED),
         arguments(
-            "LS1 paused and disabled",
+            "paused and disabled",
             true,
             true,
             false,
             false,
             List.of(COMPLETE, WAITING),
             PAUSED),
-        arguments("LS4 disabled", false, true, false, false, List.of(COMPLETE, WAITING), DISABLED),
+        arguments("disabled", false, true, false, false, List.of(COMPLETE, WAITING), DISABLED),
         arguments(
-            "LS3 disabled, all complete", false, true, false, false, List.of(COMPLETE), COMPLETE),
+            "disabled, all complete", false, true, false, false, List.of(COMPLETE), COMPLETE),
         arguments(
-            "LS2 policy missing", false, false, true, false, List.of(COMPLETE, COMPLETE), BLOCKED),
-        arguments("LS5 behind a barrier", false, false, false, true, List.of(WAITING), WAITING),
+            "policy missing", false, false, true, false, List.of(COMPLETE, COMPLETE), BLOCKED),
+        arguments("behind a barrier", false, false, false, true, List.of(WAITING), WAITING),
         arguments(
-            "LS5 behind a barrier while one works",
+            "behind a barrier while one works",
             false,
             false,
             false,

@@ -1050,10 +1050,10 @@ public final class TestFleet {
     }
     if (jobs.values().stream()
         .anyMatch(each -> each.key().node().equals(key.node()) && each.atWork())) {
-      throw new AssertionError("an interrupt beside other work (LX5): " + name);
+      throw new AssertionError("an interrupt beside other work: " + name);
     }
     if (!view(key.node()).unschedulable()) {
-      throw new AssertionError("an interrupt on a schedulable node (LX3): " + name);
+      throw new AssertionError("an interrupt on a schedulable node: " + name);
     }
     interrupts.put(key, job);
     jobs.put(

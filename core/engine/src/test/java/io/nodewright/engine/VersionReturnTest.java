@@ -30,7 +30,7 @@ class VersionReturnTest {
   static Stream<Arguments> returning() {
     return Row.table(
         row(
-            "L19 beside a complete lower version it is an upgrade",
+            "beside a complete lower version it is an upgrade",
             () -> {
               TestFleet fleet = done("2.0.0").edit("nw", nw("1.0.0")).runToTheEnd();
               fleet.edit("nw", nw("2.0.0")).settle();
@@ -40,7 +40,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "L40 beside a complete higher version nothing runs",
+            "beside a complete higher version nothing runs",
             () -> {
               TestFleet fleet = done("2.0.0").edit("nw", nw("1.0.0")).runToTheEnd();
               fleet.entry("n1", "nw", TWO, Stage.CONFIG, StageState.COMPLETE).settle();
@@ -48,7 +48,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L17 a higher version that was begun and given up makes it start over, once",
+            "a higher version that was begun and given up makes it start over, once",
             () -> {
               TestFleet fleet = done("1.0.0").edit("nw", nw("2.0.0")).settle();
               fleet.edit("nw", nw("1.0.0")).settle();
@@ -59,7 +59,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L14 back and forth again, it starts over again, and an upgrade ends it",
+            "back and forth again, it starts over again, and an upgrade ends it",
             () -> {
               TestFleet fleet = done("1.0.0").edit("nw", nw("2.0.0")).settle();
               fleet.edit("nw", nw("1.0.0")).runToTheEnd();
@@ -74,7 +74,7 @@ class VersionReturnTest {
               assertEquals(0, sequence(fleet, TWO));
             }),
         row(
-            "L18 a lower version beside one that was given up is installed once",
+            "a lower version beside one that was given up is installed once",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("2.0.0")).settle();
               fleet.edit("nw", nw("1.0.0")).runToTheEnd();
@@ -83,7 +83,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L21 an equal version spelled otherwise that was given up makes it start over, once",
+            "an equal version spelled otherwise that was given up makes it start over, once",
             () -> {
               TestFleet fleet = done("1.0").edit("nw", nw("1.0.0")).settle();
               fleet.edit("nw", nw("1.0")).settle();
@@ -99,7 +99,7 @@ class VersionReturnTest {
               assertEquals("none", fleet.runToTheEnd().at("n1", "nw", ONE));
             }),
         row(
-            "LR4 records of an older operator, without numbers, make it start over, once",
+            "records of an older operator, without numbers, make it start over, once",
             () -> {
               TestFleet fleet = done("1.0.0");
               fleet.entry("n1", "nw", TWO, Stage.UPGRADE, StageState.IN_PROGRESS).settle();
@@ -109,7 +109,7 @@ class VersionReturnTest {
               assertEquals("none", fleet.at("n1", "nw", TWO));
             }),
         row(
-            "L18 a version that was being installed resumes at its stage with a fresh Job",
+            "a version that was being installed resumes at its stage with a fresh Job",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("2.0.0")).settle();
               String before = fleet.job("n1", "p").orElseThrow().uid();
@@ -122,7 +122,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L18 one that was installed and not configured starts over: another one ran since",
+            "one that was installed and not configured starts over: another one ran since",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("2.0.0")).settle();
               fleet.complete("n1", "p").settle();
@@ -136,7 +136,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "L66 one that was timed out is tried again when another version ran since",
+            "one that was timed out is tried again when another version ran since",
             () -> {
               TestFleet fleet = done("1.0.0").edit("nw", nw("2.0.0")).settle();
               fleet.failAttempt("n1", "p").settle();
@@ -148,7 +148,7 @@ class VersionReturnTest {
               assertEquals("upgrade", fleet.running("n1", "p"));
             }),
         row(
-            "LG2 a dependent waits for a version that starts over",
+            "a dependent waits for a version that starts over",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(pair("1.0.0")).runToTheEnd();
               fleet.edit("nw", pair("2.0.0")).settle().edit("nw", pair("1.0.0")).pass("nw");

@@ -56,7 +56,7 @@ class InterruptsOnHostsTest {
   }
 
   @Test
-  @DisplayName("I57 a reboot kills the agent, and the next boot's id proves it done")
+  @DisplayName("a reboot kills the agent, and the next boot's id proves it done")
   void aRebootIsProvenByTheBootId() throws IOException {
     String before = bootId("node-0");
     int reboots = reboots("node-0");
@@ -81,7 +81,7 @@ class InterruptsOnHostsTest {
   }
 
   @Test
-  @DisplayName("I58 I59 a reboot that takes no effect is a failure, and is asked for again")
+  @DisplayName("a reboot that takes no effect is a failure, and is asked for again")
   void aRebootWithoutEffectIsAskedForAgain() throws IOException {
     String before = bootId("node-1");
     int reboots = reboots("node-1");

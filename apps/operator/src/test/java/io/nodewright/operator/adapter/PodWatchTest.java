@@ -42,7 +42,7 @@ class PodWatchTest {
   }
 
   @Test
-  @DisplayName("I8 nothing is known before the list is there, and all of it after")
+  @DisplayName("nothing is known before the list is there, and all of it after")
   void knownWithTheList() throws InterruptedException {
     PodWatch unanswered = watches.ofNode("n1", this::news);
     server.awaited(request -> request.line().equals(PODS));

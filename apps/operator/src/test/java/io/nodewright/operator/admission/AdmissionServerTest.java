@@ -112,7 +112,7 @@ class AdmissionServerTest {
   }
 
   @Test
-  @DisplayName("O11 a new handshake gets the new certificate, a connection that stands goes on")
+  @DisplayName("a new handshake gets the new certificate, a connection that stands goes on")
   void exchange() throws Exception {
     assertEquals(200, post("/refuse", REVIEW).statusCode());
     certificates.renew();

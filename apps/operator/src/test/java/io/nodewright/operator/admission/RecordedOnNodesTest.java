@@ -39,7 +39,7 @@ class RecordedOnNodesTest {
   }
 
   @Test
-  @DisplayName("V23 V25 what a status was too large for is read from the selected nodes")
+  @DisplayName("what a status was too large for is read from the selected nodes")
   void nodes() {
     NodeWright cut = stored("2/2", "bar");
     cut.setStatus(withoutCopies());

@@ -27,7 +27,7 @@ class NextStepTest {
   private final ServingCertificate older = new Minting().mint(NAMES, NOW, YEAR.life());
 
   @Test
-  @DisplayName("O11 a certificate for this Service, these names and enough time is kept")
+  @DisplayName("a certificate for this Service, these names and enough time is kept")
   void keep() {
     assertInstanceOf(NextStep.Keep.class, at(fresh, "hooks", NAMES, NOW));
     assertInstanceOf(
@@ -35,7 +35,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("O11 less than a third of its life left, or nothing, makes a new one")
+  @DisplayName("less than a third of its life left, or nothing, makes a new one")
   void age() {
     assertEquals(
         new NextStep.Mint("less than a third of its lifetime remains"),
@@ -45,7 +45,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("O11 another Service, a missing name or a missing authority makes a new one")
+  @DisplayName("another Service, a missing name or a missing authority makes a new one")
   void identity() {
     assertEquals(
         new NextStep.Mint("the current one was issued for Service \"old\""),
@@ -59,7 +59,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("O11 the old authority stays for five minutes")
+  @DisplayName("the old authority stays for five minutes")
   void overlap() {
     ServingCertificate both = with(fresh, fresh, older);
 
@@ -91,7 +91,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("O11 a Secret that cannot be served says why")
+  @DisplayName("a Secret that cannot be served says why")
   void secrets() throws Exception {
     Secret stored = CertificateSecret.write(CertificateSecret.empty("ns", "cert"), fresh, "hooks");
 
@@ -110,7 +110,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("O9 who is called by nobody, beside another Service, makes none")
+  @DisplayName("who is called by nobody, beside another Service, makes none")
   void mayMint() {
     assertFalse(new WebhookTrust.Seen(List.of(), true).mayMint());
     assertTrue(new WebhookTrust.Seen(List.of(), false).mayMint());
@@ -118,7 +118,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("O10 an entry accepts what one of its authorities vouches for, and nothing else")
+  @DisplayName("an entry accepts what one of its authorities vouches for, and nothing else")
   void trust() {
     String bundle = Pem.of(with(fresh, older, fresh).authorities());
 
@@ -130,7 +130,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("O11 trust counts from when it was first seen without a break")
+  @DisplayName("trust counts from when it was first seen without a break")
   void since() {
     TrustedSince trusted = new TrustedSince();
 

@@ -31,7 +31,7 @@ class ChartNamesTest {
   private static final Pattern CLOSED =
       Pattern.compile("\\b(status|state|stage)=\\\\?\"([a-z_-]+)\\\\?\"");
 
-  @ParameterizedTest(name = "O16 {0} asks for metrics of the table")
+  @ParameterizedTest(name = "{0} asks for metrics of the table")
   @ValueSource(strings = {"alerts.yaml", "dashboard.json"})
   void names(String file) throws IOException {
     Set<String> ours =
@@ -46,7 +46,7 @@ class ChartNamesTest {
     assertEquals(Set.of(), asked);
   }
 
-  @ParameterizedTest(name = "O16 {0} asks for values that the labels have")
+  @ParameterizedTest(name = "{0} asks for values that the labels have")
   @ValueSource(strings = {"alerts.yaml", "dashboard.json"})
   void values(String file) throws IOException {
     Map<String, Set<String>> words =

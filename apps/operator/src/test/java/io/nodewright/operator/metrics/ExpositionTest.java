@@ -51,7 +51,7 @@ class ExpositionTest {
   private final OperatorMetrics metrics =
       new OperatorMetrics(true, () -> true, _ -> true, "lease", new RequestCounter());
 
-  @ParameterizedTest(name = "O16 {0} has the labels {1} and, of a closed set, the values {2}")
+  @ParameterizedTest(name = "{0} has the labels {1} and, of a closed set, the values {2}")
   @CsvSource({
     "nodewright_status, status, " + STATUS,
     "nodewright_node_status_count, status, " + STATUS,
@@ -83,7 +83,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("O16 the metrics of the table and no others have the prefix")
+  @DisplayName("the metrics of the table and no others have the prefix")
   void noOthers() {
     Scrape scrape = scrape(busy());
     assertEquals(14, scrape.metrics("nodewright_").size());
@@ -92,7 +92,7 @@ class ExpositionTest {
 
   /// As monitoring systems meet it. `-Dgolden.update` rewrites the file.
   @Test
-  @DisplayName("O16 O17 the text is that of the golden file")
+  @DisplayName("the text is that of the golden file")
   void golden() throws IOException {
     String text = ours(scrape(busy()).text());
     Path file = GOLDEN.resolve("metrics.txt");
@@ -104,7 +104,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("O16 the current status is 1, each other one 0; nodes are counted by theirs")
+  @DisplayName("the current status is 1, each other one 0; nodes are counted by theirs")
   void statuses() {
     Scrape scrape = scrape(busy());
 
@@ -117,7 +117,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("O16 packages are counted by stage and state, and failed attempts summed over nodes")
+  @DisplayName("packages are counted by stage and state, and failed attempts summed over nodes")
   void packages() {
     Scrape scrape = scrape(busy());
 
@@ -137,7 +137,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("O16 a package that no node records yet has all its series, at 0")
+  @DisplayName("a package that no node records yet has all its series, at 0")
   void zeros() {
     Scrape scrape = scrape(aNodeWright().wants("kernel", "1.0.0"));
     assertEquals(words(STAGE), scrape.values("nodewright_package_stage_count", "stage"));
@@ -146,7 +146,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("O16 a compartment has its numbers")
+  @DisplayName("a compartment has its numbers")
   void compartments() {
     Scrape scrape = scrape(busy());
     String workers = "compartment_name=workers";
@@ -163,7 +163,7 @@ class ExpositionTest {
     assertEquals(0, scrape.value("nodewright_rollout_should_stop", rest));
   }
 
-  @ParameterizedTest(name = "O16 strategy {0} is called {1}")
+  @ParameterizedTest(name = "strategy {0} is called {1}")
   @CsvSource({"fixed, fixed", "linear, linear", "exponential, exponential", "none, unknown"})
   void strategies(String strategy, String word) {
     Strategy.Thresholds thresholds = Strategy.Thresholds.DEFAULTS;
@@ -184,7 +184,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("O16 without a policy it is called legacy and fixed; a missing one has no strategy")
+  @DisplayName("without a policy it is called legacy and fixed; a missing one has no strategy")
   void withoutPolicy() {
     Scrape flat = scrape(aNodeWright().compartment("__default__", aCompartment(BatchState.FIRST)));
     assertEquals(
@@ -200,7 +200,7 @@ class ExpositionTest {
         missing.value("nodewright_rollout_matched_nodes", "policy_name=lost", "strategy=unknown"));
   }
 
-  @ParameterizedTest(name = "O17 {0} and its twin are equal but for the two names")
+  @ParameterizedTest(name = "{0} and its twin are equal but for the two names")
   @CsvSource({
     "nodewright_status",
     "nodewright_node_status_count",
@@ -221,7 +221,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("O17 without twins not a word of them is said")
+  @DisplayName("without twins not a word of them is said")
   void withoutTwins() {
     OperatorMetrics alone =
         new OperatorMetrics(false, () -> true, _ -> true, "lease", new RequestCounter());
@@ -232,7 +232,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("O16 the process tells of itself under names of other prefixes")
+  @DisplayName("the process tells of itself under names of other prefixes")
   void theProcessTellsOfItselfUnderOtherNames() {
     metrics.watchJvm();
     metrics.watchQueue("events", () -> 3);

@@ -47,7 +47,7 @@ class MetricsServerTest {
     apiServer.close();
   }
 
-  @ParameterizedTest(name = "O19 {0} {1} with the authorization \"{2}\" is answered {3}")
+  @ParameterizedTest(name = "{0} {1} with the authorization \"{2}\" is answered {3}")
   @CsvSource({
     "GET, /metrics, Bearer reader, 200",
     "GET, /metrics, bearer reader, 200",
@@ -72,14 +72,14 @@ class MetricsServerTest {
   }
 
   @Test
-  @DisplayName("O19 who may read is asked by the user, the groups, the path and the verb")
+  @DisplayName("who may read is asked by the user, the groups, the path and the verb")
   void questions() throws Exception {
     ask("GET", "/metrics", "Bearer reader");
     assertEquals(List.of("token reader", "get /metrics user-reader [\"g\"]"), apiServer.asked());
   }
 
   @Test
-  @DisplayName("O19 a second scrape asks nobody")
+  @DisplayName("a second scrape asks nobody")
   void remembered() throws Exception {
     ask("GET", "/metrics", "Bearer reader");
     assertEquals(200, ask("GET", "/metrics", "Bearer reader").statusCode());
@@ -87,7 +87,7 @@ class MetricsServerTest {
   }
 
   @Test
-  @DisplayName("O19 while the API server does not answer nobody is let in: 500")
+  @DisplayName("while the API server does not answer nobody is let in: 500")
   void unreachable() throws Exception {
     apiServer.end();
     HttpResponse<String> answer = ask("GET", "/metrics", "Bearer reader");
@@ -96,7 +96,7 @@ class MetricsServerTest {
   }
 
   @Test
-  @DisplayName("O19 plain HTTP is not served")
+  @DisplayName("plain HTTP is not served")
   void plain() throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
       socket.setSoTimeout(5_000);
@@ -113,7 +113,7 @@ class MetricsServerTest {
   }
 
   @Test
-  @DisplayName("O19 the certificate vouches for itself and is made anew by each process")
+  @DisplayName("the certificate vouches for itself and is made anew by each process")
   void certificate() throws Exception {
     X509Certificate served = served(server);
     assertEquals(served.getIssuerX500Principal(), served.getSubjectX500Principal());

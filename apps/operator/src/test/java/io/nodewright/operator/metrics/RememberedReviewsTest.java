@@ -24,7 +24,7 @@ class RememberedReviewsTest {
           },
           now::get);
 
-  @ParameterizedTest(name = "O19 {0} holds for {1} s")
+  @ParameterizedTest(name = "{0} holds for {1} s")
   @CsvSource({"GRANTED, 60", "DENIED, 10", "UNKNOWN_READER, 10"})
   void holds(Access first, int seconds) {
     answer.set(first);
@@ -41,7 +41,7 @@ class RememberedReviewsTest {
   }
 
   @Test
-  @DisplayName("O19 that the API server did not say is not remembered")
+  @DisplayName("that the API server did not say is not remembered")
   void undecided() {
     answer.set(Access.UNDECIDED);
     assertEquals(Access.UNDECIDED, reviews.review("t"));
@@ -50,7 +50,7 @@ class RememberedReviewsTest {
   }
 
   @Test
-  @DisplayName("O19 one token's answer is not another's")
+  @DisplayName("one token's answer is not another's")
   void eachItsOwn() {
     assertEquals(Access.GRANTED, reviews.review("a"));
     answer.set(Access.DENIED);

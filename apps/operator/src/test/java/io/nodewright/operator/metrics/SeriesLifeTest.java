@@ -60,7 +60,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("O18 all series of a deleted NodeWright are gone, those of others stay")
+  @DisplayName("all series of a deleted NodeWright are gone, those of others stay")
   void deleted() {
     pass(aNodeWright("other"));
     pass(aNodeWright("tuning").wants("kernel", "1.0.0"));
@@ -75,7 +75,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("O18 a pass that began before the NodeWright was gone brings no series back")
+  @DisplayName("a pass that began before the NodeWright was gone brings no series back")
   void passOfBefore() {
     gone.add("tuning");
     pass(aNodeWright());
@@ -84,7 +84,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("O18 an old version is gone with the last node that records it")
+  @DisplayName("an old version is gone with the last node that records it")
   void version() {
     Seen both =
         aNodeWright()
@@ -99,7 +99,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("O18 a package that is uninstalled is gone with the last node that records it")
+  @DisplayName("a package that is uninstalled is gone with the last node that records it")
   void uninstalled() {
     Seen left =
         aNodeWright().uninstalls("kernel", "1.0.0").node("a", Status.IN_PROGRESS, kernel("1.0.0"));
@@ -111,7 +111,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("O18 while a NodeWright is deleted its packages are gone with the last record")
+  @DisplayName("while a NodeWright is deleted its packages are gone with the last record")
   void deleting() {
     pass(aNodeWright().deleting().wants("kernel", "1.0.0").node("a", Status.IN_PROGRESS));
     assertEquals(Set.of(), scrape().metrics("nodewright_package"));
@@ -119,7 +119,7 @@ class SeriesLifeTest {
 
   @Test
   @DisplayName(
-      "O18 old labels are gone in the pass that sees another policy, compartment, strategy")
+      "old labels are gone in the pass that sees another policy, compartment, strategy")
   void policy() {
     pass(aNodeWright().compartment("__default__", aCompartment(BatchState.FIRST)));
     assertEquals(Set.of("legacy"), scrape().values(ROLLOUT, "policy_name"));
@@ -141,7 +141,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("O18 without the lead nothing is said, and what was known is not said again")
+  @DisplayName("without the lead nothing is said, and what was known is not said again")
   void leadership() {
     pass(aNodeWright());
     leads.set(false);
@@ -156,7 +156,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("O18 what is known from an earlier time of leading is not said, scraped or not")
+  @DisplayName("what is known from an earlier time of leading is not said, scraped or not")
   void leadsAgain() {
     pass(aNodeWright());
     metrics.leadingBegins();

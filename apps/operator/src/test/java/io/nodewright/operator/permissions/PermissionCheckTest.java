@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PermissionCheckTest {
 
   @Test
-  @DisplayName("O13 a missing verb is said with resource, API group, place and what to do")
+  @DisplayName("a missing verb is said with resource, API group, place and what to do")
   void namesWhatIsMissing() throws InvalidSettings {
     assertEquals(
         List.of(
@@ -29,7 +29,7 @@ class PermissionCheckTest {
 
   @Test
   @DisplayName(
-      "O13 O21 of several missing verbs of a resource one line is said; groups count apart")
+      "of several missing verbs of a resource one line is said; groups count apart")
   void oneLineForEachResource() throws InvalidSettings {
     List<String> lines =
         PermissionCheck.missing(needed(), right -> !right.resource().equals("events"));
@@ -44,7 +44,7 @@ class PermissionCheckTest {
   }
 
   @Test
-  @DisplayName("O13 a right on one object is asked by its name, and its line names the Role")
+  @DisplayName("a right on one object is asked by its name, and its line names the Role")
   void asksByName() throws InvalidSettings {
     List<String> lines =
         PermissionCheck.missing(
@@ -57,12 +57,12 @@ class PermissionCheckTest {
   }
 
   @Test
-  @DisplayName("O13 nothing is said when all is allowed")
+  @DisplayName("nothing is said when all is allowed")
   void silent() throws InvalidSettings {
     assertEquals(List.of(), PermissionCheck.missing(needed(), _ -> true));
   }
 
-  @ParameterizedTest(name = "O13 O14 with {0}={1} nothing is asked for {2}")
+  @ParameterizedTest(name = "with {0}={1} nothing is asked for {2}")
   @CsvSource({
     "ENABLE_WEBHOOKS, false, secrets",
     "ENABLE_WEBHOOKS, false, validatingwebhookconfigurations",

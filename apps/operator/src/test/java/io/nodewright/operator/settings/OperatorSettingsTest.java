@@ -25,23 +25,23 @@ class OperatorSettingsTest {
   static Stream<Arguments> badValues() {
     return Stream.of(
         bad(
-            "O5 J52 a TTL below one minute",
+            "a TTL below one minute",
             "JOB_TTL_SUCCEEDED",
             "30s",
             "is shorter than 1m; use 1m or more, e.g. 1h"),
         bad(
-            "O5 R81 a taint key with two slashes",
+            "a taint key with two slashes",
             "RUNTIME_REQUIRED_TAINT",
             "a/b/c=on:NoSchedule",
             "invalid key"),
         bad("an empty taint prefix", "RUNTIME_REQUIRED_TAINT", "/b:NoSchedule", "invalid key"),
         bad(
-            "O5 a taint name of 64 characters",
+            "a taint name of 64 characters",
             "RUNTIME_REQUIRED_TAINT",
             "k".repeat(64) + ":NoSchedule",
             "invalid key"),
         bad("an unknown pull policy", "PACKAGE_PULL_POLICY", "always", "use Always, IfNotPresent"),
-        bad("O5 no agent image", "AGENT_IMAGE", "", "is missing; use an image reference, e.g."),
+        bad("no agent image", "AGENT_IMAGE", "", "is missing; use an image reference, e.g."),
         bad("a TTL of zero", "JOB_TTL_FAILED", "0", "is shorter than 1m; use 1m or more, e.g. 24h"),
         bad("an upper-case namespace", "NAMESPACE", "Node", "is not a valid DNS label"),
         bad("a port of webhooks that is none", "WEBHOOK_PORT", ":x", "is not a valid [host]:port"),
@@ -122,7 +122,7 @@ class OperatorSettingsTest {
   }
 
   @Test
-  @DisplayName("O4 every bad variable is named in one run, in the order of the contract")
+  @DisplayName("every bad variable is named in one run, in the order of the contract")
   void namesEveryBadVariableInOneRunInTheOrderOfTheContract() {
     Map<String, String> environment = environment("JOB_TTL_FAILED", "30s");
     environment.put("NAMESPACE", "A");
@@ -201,7 +201,7 @@ class OperatorSettingsTest {
             new Taint("k".repeat(53), "v", "NoSchedule")));
   }
 
-  @ParameterizedTest(name = "O4 {1} {0}")
+  @ParameterizedTest(name = "{1} {0}")
   @MethodSource("goodValues")
   void reads(
       String row,

@@ -32,41 +32,41 @@ class NodeWrightRulesTest {
   static Stream<Arguments> specs() {
     return Stream.of(
         arguments(
-            "V20 a dependency at another version is refused",
+            "a dependency at another version is refused",
             "foo: {version: 1.0.0, dependsOn: {bar: 1.0.1}}, bar: {version: 1.0.0}",
             "V20 spec.packages.foo.dependsOn missing: [bar|1.0.1]"),
         arguments(
-            "V20 a dependency on nothing is refused",
+            "a dependency on nothing is refused",
             "foo: {version: 1.0.0, dependsOn: {zz: 1.0.0}}",
             "V20 spec.packages.foo.dependsOn missing: [zz|1.0.0]"),
         arguments(
-            "V20 the text of the version counts, not its meaning",
+            "the text of the version counts, not its meaning",
             "foo: {version: 1.0.0, dependsOn: {bar: v1.0.0}}, bar: {version: 1.0.0}",
             "V20 spec.packages.foo.dependsOn missing: [bar|v1.0.0]"),
         arguments(
-            "V20 all that one package misses is named",
+            "all that one package misses is named",
             "foo: {version: 1.0.0, dependsOn: {zz: '2', aa: '1'}}",
             "V20 spec.packages.foo.dependsOn missing: [aa|1 zz|2]"),
         arguments(
-            "V20 a dependency at that version is accepted",
+            "a dependency at that version is accepted",
             "foo: {version: 1.0.0, dependsOn: {bar: 1.0.0}}, bar: {version: 1.0.0}",
             ""),
         arguments(
-            "V21 a cycle is refused",
+            "a cycle is refused",
             "aa: {version: 1.0.0, dependsOn: {bb: 1.0.0}},"
                 + " bb: {version: 1.0.0, dependsOn: {aa: 1.0.0}}",
             "V21 spec.packages.aa.dependsOn cycle: [aa|1.0.0 bb|1.0.0]"),
         arguments(
-            "V21 a package that depends on itself is refused",
+            "a package that depends on itself is refused",
             "foo: {version: 1.0.0, dependsOn: {foo: 1.0.0}}",
             "V21 spec.packages.foo.dependsOn cycle: [foo|1.0.0]"),
         arguments(
-            "V21 what hangs on a cycle is no part of it",
+            "what hangs on a cycle is no part of it",
             "aa: {version: 1.0.0, dependsOn: {bb: 1.0.0}},"
                 + " bb: {version: 1.0.0, dependsOn: {bb: 1.0.0}}",
             "V21 spec.packages.bb.dependsOn cycle: [bb|1.0.0]"),
         arguments(
-            "V21 two ways to one package are accepted",
+            "two ways to one package are accepted",
             "aa: {version: '1', dependsOn: {bb: '1', cc: '1'}},"
                 + " bb: {version: '1', dependsOn: {cc: '1'}}, cc: {version: '1'}",
             ""));
@@ -89,19 +89,19 @@ class NodeWrightRulesTest {
   static Stream<Arguments> changes() {
     return Stream.of(
         arguments(
-            "V23 a package with uninstall is not dropped while a node records it",
+            "a package with uninstall is not dropped while a node records it",
             at("1.0.0", ENABLED),
             "",
             "foo|1.0.0",
             "V23 spec.packages.foo " + NOT_GONE),
         arguments(
-            "V23 nor while its uninstall runs",
+            "nor while its uninstall runs",
             at("1.0.0", APPLIED),
             "",
             "foo|1.0.0",
             "V23 spec.packages.foo " + NOT_GONE),
         arguments(
-            "V23 it may go once its entry is gone", at("1.0.0", APPLIED), "", "bar|1.0.0", ""),
+            "it may go once its entry is gone", at("1.0.0", APPLIED), "", "bar|1.0.0", ""),
         arguments(
             "nor while a node has another version",
             at("2.0.0", ENABLED),
@@ -109,74 +109,74 @@ class NodeWrightRulesTest {
             "foo|1.0.0",
             "V23 spec.packages.foo " + NOT_GONE),
         arguments(
-            "V23 one with uninstall disabled may go at any time",
+            "one with uninstall disabled may go at any time",
             at("1.0.0", "uninstall: {enabled: false}"),
             "",
             "foo|1.0.0",
             ""),
-        arguments("V23 so may one without uninstall", at("1.0.0", "image: r"), "", "foo|1.0.0", ""),
+        arguments("so may one without uninstall", at("1.0.0", "image: r"), "", "foo|1.0.0", ""),
         arguments(
-            "V23 a new name is a removal and an addition",
+            "a new name is a removal and an addition",
             at("1.0.0", ENABLED),
             "bar: {version: 1.0.0, " + ENABLED + "}",
             "foo|1.0.0",
             "V23 spec.packages.foo " + NOT_GONE),
         arguments(
-            "V24 no lower version before an uninstall is asked for",
+            "no lower version before an uninstall is asked for",
             at("2.0.0", ENABLED),
             at("1.0.0", ENABLED),
             "bar|1.0.0",
             "V24 spec.packages.foo.version " + NOT_APPLIED),
         arguments(
-            "V24 asking for it in the same write does not help",
+            "asking for it in the same write does not help",
             at("2.0.0", ENABLED),
             at("1.0.0", APPLIED),
             "bar|1.0.0",
             "V24 spec.packages.foo.version " + NOT_APPLIED),
         arguments(
-            "V24 nor does disabling it in the same write",
+            "nor does disabling it in the same write",
             at("2.0.0", ENABLED),
             at("1.0.0", "image: r"),
             "foo|2.0.0",
             "V24 spec.packages.foo.version " + NOT_APPLIED),
         arguments(
-            "V24 a higher version is accepted",
+            "a higher version is accepted",
             at("1.0.0", ENABLED),
             at("2.0.0", ENABLED),
             "foo|1.0.0",
             ""),
         arguments(
-            "V24 equal precedence is accepted",
+            "equal precedence is accepted",
             at("v1.0.0", ENABLED),
             at("1.0.0+b1", ENABLED),
             "foo|v1.0.0",
             ""),
         arguments(
-            "V24 a pre-release is lower than its release",
+            "a pre-release is lower than its release",
             at("2.0.0", ENABLED),
             at("2.0.0-rc1", ENABLED),
             "bar|1.0.0",
             "V24 spec.packages.foo.version " + NOT_APPLIED.replace("to 1.0.0", "to 2.0.0-rc1")),
         arguments(
-            "V24 with uninstall disabled any version is accepted",
+            "with uninstall disabled any version is accepted",
             at("2.0.0", "image: r"),
             at("1.0.0", ENABLED),
             "foo|2.0.0",
             ""),
         arguments(
-            "V24 a text that is no version is not compared",
+            "a text that is no version is not compared",
             at("latest", ENABLED),
             at("1.0.0", ENABLED),
             "foo|latest",
             ""),
         arguments(
-            "V25 no lower version while a node records the old one",
+            "no lower version while a node records the old one",
             at("2.0.0", APPLIED),
             at("1.0.0", APPLIED),
             "foo|2.0.0",
             "V25 spec.packages.foo.version " + NOT_ENDED),
         arguments(
-            "V25 a lower version is accepted once the entry is gone",
+            "a lower version is accepted once the entry is gone",
             at("2.0.0", APPLIED),
             at("1.0.0", "uninstall: {enabled: true}"),
             "bar|1.0.0",

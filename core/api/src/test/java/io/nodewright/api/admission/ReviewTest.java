@@ -43,7 +43,7 @@ class ReviewTest {
   }
 
   @Test
-  @DisplayName("V23 its text begins with the package")
+  @DisplayName("its text begins with the package")
   void ofAChange() {
     NodeWright stored =
         nodeWright("packages: {foo: {version: '1', image: r, uninstall: {enabled: true}}}");
@@ -62,7 +62,7 @@ class ReviewTest {
   }
 
   @Test
-  @DisplayName("V1 a stored object that breaks a rule can still be paused")
+  @DisplayName("a stored object that breaks a rule can still be paused")
   void metadataAlone() {
     NodeWright stored = nodeWright("interruptionBudget: {percent: 1, count: 1}");
     NodeWright paused = nodeWright("interruptionBudget: {percent: 1, count: 1}");
@@ -72,7 +72,7 @@ class ReviewTest {
   }
 
   @Test
-  @DisplayName("V22 W6 a look-up that fails refuses a new name and says nothing of an old one")
+  @DisplayName("a look-up that fails refuses a new name and says nothing of an old one")
   void unknownPolicy() {
     Surroundings away = new Surroundings(RecordedPackages.NONE, _ -> PolicyPresence.UNKNOWN);
 
@@ -90,7 +90,7 @@ class ReviewTest {
   }
 
   @Test
-  @DisplayName("V30 a policy without a spec is refused; V30 to V35 let a policy under deletion be")
+  @DisplayName("a policy without a spec is refused; V30 to V35 let a policy under deletion be")
   void policies() {
     DeploymentPolicy empty = Yaml.read(DeploymentPolicy.class, "metadata: {name: p}\n");
     DeploymentPolicy good =
@@ -104,7 +104,7 @@ class ReviewTest {
   }
 
   @Test
-  @DisplayName("V36 a policy that is named stays, one that nobody names may go")
+  @DisplayName("a policy that is named stays, one that nobody names may go")
   void deletion() {
     assertEquals(
         "cannot delete DeploymentPolicy \"p\": still referenced by 2 NodeWright(s): [a b]"

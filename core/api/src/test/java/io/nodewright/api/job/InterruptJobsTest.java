@@ -62,7 +62,7 @@ class InterruptJobsTest {
   }
 
   @Test
-  @DisplayName("J4 OnFailure, a deadline of the Job alone, no failure policy, no end of retries")
+  @DisplayName("OnFailure, a deadline of the Job alone, no failure policy, no end of retries")
   void j4() {
     Job job = job(Stage.INTERRUPT, REBOOT, -1, Duration.ofSeconds(90));
 
@@ -74,7 +74,7 @@ class InterruptJobsTest {
   }
 
   @Test
-  @DisplayName("J5 without a bound there is no deadline")
+  @DisplayName("without a bound there is no deadline")
   void j5() {
     assertNull(
         job(Stage.INTERRUPT, REBOOT, -1, Duration.ZERO).getSpec().getActiveDeadlineSeconds());
@@ -91,7 +91,7 @@ class InterruptJobsTest {
     return Stream.of(
         arguments("03 §9 a reboot", REBOOT, "eyJ0eXBlIjoibm9kZV9yZXN0YXJ0In0="),
         arguments(
-            "J14 services",
+            "services",
             SERVICES,
             "eyJ0eXBlIjoic2VydmljZV9yZXN0YXJ0Iiwic2VydmljZXMiOlsiY29udGFpbmVyZCIsImNyb24iXX0="),
         arguments(
@@ -105,7 +105,7 @@ class InterruptJobsTest {
   }
 
   @Test
-  @DisplayName("J15 an uninstall's interrupt has the same argument and its own stage")
+  @DisplayName("an uninstall's interrupt has the same argument and its own stage")
   void j15() {
     Job job = job(Stage.UNINSTALL_INTERRUPT, SERVICES, 3, Duration.ofHours(1));
     Container agent = job.getSpec().getTemplate().getSpec().getInitContainers().getFirst();
@@ -116,7 +116,7 @@ class InterruptJobsTest {
   }
 
   @Test
-  @DisplayName("J16 a reboot has no restart allowance")
+  @DisplayName("a reboot has no restart allowance")
   void j16() {
     assertFalse(
         job(Stage.INTERRUPT, REBOOT, -1, Duration.ofHours(1))
@@ -133,7 +133,7 @@ class InterruptJobsTest {
 
   @Test
   @DisplayName(
-      "J59 one init container with fixed cpu and the memory of the setting, the host alone mounted")
+      "one init container with fixed cpu and the memory of the setting, the host alone mounted")
   void j59() {
     PodSpec pod =
         job(Stage.INTERRUPT, REBOOT, -1, Duration.ofHours(1)).getSpec().getTemplate().getSpec();
@@ -148,7 +148,7 @@ class InterruptJobsTest {
   }
 
   @Test
-  @DisplayName("I89 I90 it stays on a node that is not ready, as package pods do")
+  @DisplayName("it stays on a node that is not ready, as package pods do")
   void tolerations() {
     assertTrue(
         job(Stage.INTERRUPT, REBOOT, -1, Duration.ofHours(1))
@@ -178,7 +178,7 @@ class InterruptJobsTest {
   }
 
   @Test
-  @DisplayName("LM7 what was built is read back: covered packages and allowance")
+  @DisplayName("what was built is read back: covered packages and allowance")
   void readBack() {
     JobFacts read =
         JobViews.of(job(Stage.INTERRUPT, SERVICES, 3, Duration.ofHours(1))).orElseThrow();

@@ -173,7 +173,7 @@ class JobViewsTest {
   }
 
   @Test
-  @DisplayName("J21 a Job of somebody else, or of nobody, is not ours whatever its labels say")
+  @DisplayName("a Job of somebody else, or of nobody, is not ours whatever its labels say")
   void anotherController() {
     Job job = packageJob();
     job.getMetadata().getOwnerReferences().getFirst().setKind("CronJob");

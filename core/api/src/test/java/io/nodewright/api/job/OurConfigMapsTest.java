@@ -26,7 +26,7 @@ class OurConfigMapsTest {
   private final OurConfigMaps builder = new OurConfigMaps(aStage().settings());
 
   @Test
-  @DisplayName("J11 no configMap: the ConfigMap exists with empty data")
+  @DisplayName("no configMap: the ConfigMap exists with empty data")
   void ofAPackageWithoutConfig() {
     ConfigMap map = builder.ofPackage(anOwner(), aStage().spec());
 

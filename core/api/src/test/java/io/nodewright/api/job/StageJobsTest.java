@@ -56,7 +56,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J1 exactly the labels of §3, name by the vector of §2")
+  @DisplayName("exactly the labels of §3, name by the vector of §2")
   void j1() {
     Job job = aStage().job();
 
@@ -74,7 +74,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J2 a node name of 82 characters: label by T, full name in nodeName")
+  @DisplayName("a node name of 82 characters: label by T, full name in nodeName")
   void j2() {
     String node = "a".repeat(70) + ".example.com";
 
@@ -85,7 +85,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J3 Never, pod-level deadline alone, Ignore rule, replacement Failed, no TTL")
+  @DisplayName("Never, pod-level deadline alone, Ignore rule, replacement Failed, no TTL")
   void j3() {
     Job job = aStage().job();
 
@@ -99,7 +99,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J5 no bound: both deadline fields absent")
+  @DisplayName("no bound: both deadline fields absent")
   void j5() {
     Job job = aStage().within(Duration.ZERO).job();
 
@@ -108,7 +108,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J6 stageTimeout 90s: 90; part of a second is rounded up, to 1 at least")
+  @DisplayName("stageTimeout 90s: 90; part of a second is rounded up, to 1 at least")
   void j6() {
     assertEquals(90, pod(aStage().within(Duration.ofSeconds(90)).job()).getActiveDeadlineSeconds());
     assertEquals(2, pod(aStage().within(Duration.ofMillis(1500)).job()).getActiveDeadlineSeconds());
@@ -116,7 +116,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J7 containerSHA on -init and done")
+  @DisplayName("containerSHA on -init and done")
   void j7() {
     String digest = "sha256:" + "0".repeat(64);
 
@@ -127,7 +127,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J8 agentImageOverride on work and check, not on -init")
+  @DisplayName("agentImageOverride on work and check, not on -init")
   void j8() {
     PodSpec pod = pod(aStage().withAgent("example/agent:8").job());
 
@@ -137,7 +137,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J9 the user's SKYHOOK_NODE_ORDER before the operator's, which is last")
+  @DisplayName("the user's SKYHOOK_NODE_ORDER before the operator's, which is last")
   void j9() {
     Container work =
         pod(aStage().withEnv("SKYHOOK_NODE_ORDER", "9").job()).getInitContainers().get(1);
@@ -149,7 +149,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J10 config keys b, a: two subPath mounts, a first, on all three")
+  @DisplayName("config keys b, a: two subPath mounts, a first, on all three")
   void j10() {
     PodSpec pod = pod(aStage().withConfig("b", "2").withConfig("a", "1").job());
 
@@ -164,7 +164,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J11 no configMap: no package volume")
+  @DisplayName("no configMap: no package volume")
   void j11() {
     PodSpec pod = pod(aStage().job());
 
@@ -174,7 +174,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J12 an additional toleration not-ready/NoExecute/60 replaces default #4")
+  @DisplayName("an additional toleration not-ready/NoExecute/60 replaces default #4")
   void j12() {
     Toleration minute =
         new Toleration("node.kubernetes.io/not-ready", "Exists", "", "NoExecute", 60);
@@ -193,7 +193,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("J13 IMAGE_PULL_SECRET empty: no imagePullSecrets; else that one")
+  @DisplayName("IMAGE_PULL_SECRET empty: no imagePullSecrets; else that one")
   void j13() {
     assertEquals(List.of(), pod(aStage().job()).getImagePullSecrets());
     assertEquals(

@@ -28,7 +28,7 @@ class ConversionTest {
       """);
 
   @Test
-  @DisplayName("M1 M4 the target has the spec, the stamps and flow control, and nothing else")
+  @DisplayName("the target has the spec, the stamps and flow control, and nothing else")
   void target() {
     assertEquals(
         json(
@@ -47,7 +47,7 @@ class ConversionTest {
         withoutFingerprint(Conversion.target(LegacyKind.SKYHOOK, SOURCE)));
   }
 
-  @ParameterizedTest(name = "M2 M3 O24 a target mirrored from \"{0}\" at \"{1}\" is updated: {2}")
+  @ParameterizedTest(name = "a target mirrored from \"{0}\" at \"{1}\" is updated: {2}")
   @CsvSource({
     "tuning, 2, true",
     "tuning, 3, false",

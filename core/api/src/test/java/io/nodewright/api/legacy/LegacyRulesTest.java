@@ -34,7 +34,7 @@ class LegacyRulesTest {
   private final LegacyRules migrated =
       new LegacyRules(LegacyKind.SKYHOOK, _ -> true, _ -> PolicyPresence.MISSING);
 
-  @ParameterizedTest(name = "O28 V50 W8 changing {0} to {1} violates [{2}]")
+  @ParameterizedTest(name = "changing {0} to {1} violates [{2}]")
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -98,7 +98,7 @@ class LegacyRulesTest {
         migrated.onUpdate(json(SKYHOOK), json("metadata: {name: tuning, deletionTimestamp: now}")));
   }
 
-  @ParameterizedTest(name = "O23 status \"{0}\" holds: {1}")
+  @ParameterizedTest(name = "status \"{0}\" holds: {1}")
   @CsvSource({
     "in_progress, true",
     "erroring, true",

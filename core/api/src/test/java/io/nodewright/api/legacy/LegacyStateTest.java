@@ -33,7 +33,7 @@ class LegacyStateTest {
   private final Node node = Yaml.read(Node.class, expand(NODE));
 
   @Test
-  @DisplayName("O25 adoption copies the operator's keys of one Skyhook and overwrites nothing")
+  @DisplayName("adoption copies the operator's keys of one Skyhook and overwrites nothing")
   void copies() {
     assertPatch(
         """
@@ -56,7 +56,7 @@ class LegacyStateTest {
   }
 
   @Test
-  @DisplayName("O26 pruning leaves shared keys, other Skyhooks' keys and the user's keys")
+  @DisplayName("pruning leaves shared keys, other Skyhooks' keys and the user's keys")
   void prunes() {
     assertPatch(
         """
@@ -72,7 +72,7 @@ class LegacyStateTest {
         state.pruneConditions(node).orElseThrow());
   }
 
-  @ParameterizedTest(name = "O30 a {0} pod with init containers {1} is unfinished: {2}")
+  @ParameterizedTest(name = "a {0} pod with init containers {1} is unfinished: {2}")
   @CsvSource({
     "Pending, [{}], true",
     "Running, [], true",

@@ -73,7 +73,7 @@ class NodePatchesTest {
 
   /// What a leader sent that then stood still arrives when the next one has gone on.
   @Test
-  @DisplayName("LW2 a status is not written over records that it was not made of")
+  @DisplayName("a status is not written over records that it was not made of")
   void aStatusRestsOnTheRecords() {
     assertTrue(
         patch(TOUCHED, new NodeEdit.PutStatus(Status.ERRORING)).json().contains(TOUCHED_RECORDS));
@@ -123,7 +123,7 @@ class NodePatchesTest {
 
   /// A reset may take the last annotation of a node between a decision and its write.
   @Test
-  @DisplayName("LW2 what a person took away is not written back on a node without annotations")
+  @DisplayName("what a person took away is not written back on a node without annotations")
   void whatAPersonTookAwayIsNotWrittenBack() {
     assertTrue(
         NodePatches.ofUnannotated(action(TOUCHED, new NodeEdit.PutStatus(Status.COMPLETE)))
@@ -170,7 +170,7 @@ class NodePatchesTest {
   }
 
   @Test
-  @DisplayName("I1 cordon and annotation are one patch, of a node that is schedulable")
+  @DisplayName("cordon and annotation are one patch, of a node that is schedulable")
   void cordon() {
     assertEquals(
         """
@@ -185,7 +185,7 @@ class NodePatchesTest {
   }
 
   @Test
-  @DisplayName("I8 joining a cordon writes the annotation alone, of a node that is cordoned")
+  @DisplayName("joining a cordon writes the annotation alone, of a node that is cordoned")
   void join() {
     assertEquals(
         """
@@ -199,7 +199,7 @@ class NodePatchesTest {
   }
 
   @Test
-  @DisplayName("I10 the last holder's release names the version that was read")
+  @DisplayName("the last holder's release names the version that was read")
   void release() {
     String cordoned =
         TOUCHED.replace("uid: u-1", "uid: u-1\n  resourceVersion: '7'")

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SeenRecordsTest {
 
   @Test
-  @DisplayName("LW3 a record that another process has moved on is not the one that was seen")
+  @DisplayName("a record that another process has moved on is not the one that was seen")
   void same() {
     Node before = node("{\"p|1.0.0\":{\"name\":\"p\",\"version\":\"1.0.0\",\"stage\":\"apply\"}}");
     Node after = node("{\"p|1.0.0\":{\"name\":\"p\",\"version\":\"1.0.0\",\"stage\":\"config\"}}");

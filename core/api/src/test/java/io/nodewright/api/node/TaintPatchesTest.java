@@ -35,7 +35,7 @@ class TaintPatchesTest {
       new Taint("skyhook.nvidia.com", "runtime-required", "NoSchedule");
 
   @Test
-  @DisplayName("R79 I82 both taints go in one patch with the cordon, each tested where it was seen")
+  @DisplayName("both taints go in one patch with the cordon, each tested where it was seen")
   void removal() {
     NodeView seen = view(TAINTED);
     assertEquals(
@@ -64,7 +64,7 @@ class TaintPatchesTest {
   }
 
   @Test
-  @DisplayName("R82 a new node gets taint and mark in one patch, beside what others put there")
+  @DisplayName("a new node gets taint and mark in one patch, beside what others put there")
   void applied() {
     assertEquals(
         """
@@ -85,7 +85,7 @@ class TaintPatchesTest {
   }
 
   @Test
-  @DisplayName("R82 where there are no taints the list is made, and tested to be absent still")
+  @DisplayName("where there are no taints the list is made, and tested to be absent still")
   void firstTaint() {
     assertEquals(
         """
@@ -99,7 +99,7 @@ class TaintPatchesTest {
   }
 
   @Test
-  @DisplayName("R82 a node without any annotation gets the map too, tested to be absent still")
+  @DisplayName("a node without any annotation gets the map too, tested to be absent still")
   void firstAnnotation() {
     assertEquals(
         """
@@ -114,7 +114,7 @@ class TaintPatchesTest {
   }
 
   @Test
-  @DisplayName("R92 a rebooted node has its mark: it is written again, and nothing else is tested")
+  @DisplayName("a rebooted node has its mark: it is written again, and nothing else is tested")
   void rebooted() {
     TaintNode again =
         tainting(

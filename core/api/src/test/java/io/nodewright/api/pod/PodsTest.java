@@ -29,7 +29,7 @@ class PodsTest {
   private static final PodRef WEB = new PodRef("default", "web-0", "u1");
 
   @Test
-  @DisplayName("ID1 ID10 a pod of a ReplicaSet, on its node")
+  @DisplayName("a pod of a ReplicaSet, on its node")
   void workload() {
     assertEquals(
         Optional.of(
@@ -48,7 +48,7 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("ID1 to ID8 each fact is read where it stands")
+  @DisplayName("to ID8 each fact is read where it stands")
   void facts() {
     Pod pod =
         pod("DaemonSet", true)
@@ -80,7 +80,7 @@ class PodsTest {
 
   @Test
   @DisplayName(
-      "ID2 ID7 an owner of kind Node makes a mirror; one that controls nothing no controller")
+      "an owner of kind Node makes a mirror; one that controls nothing no controller")
   void owners() {
     assertTrue(VIEWS.of(pod("Node", true).build()).orElseThrow().mirror());
     assertEquals(
@@ -88,7 +88,7 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("ID4 a package pod is told by namespace and both labels")
+  @DisplayName("a package pod is told by namespace and both labels")
   void packagePods() {
     Map<String, String> labels =
         Map.of("nodewright.nvidia.com/name", "nw", "nodewright.nvidia.com/package", "p-1.0.0");
@@ -119,7 +119,7 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("I42 the call names the pod's UID and carries the grace, rounded up")
+  @DisplayName("the call names the pod's UID and carries the grace, rounded up")
   void grace() {
     assertEquals(
         46L,
@@ -132,7 +132,7 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("I33 I39 a refusal is a budget's when its cause says so")
+  @DisplayName("a refusal is a budget's when its cause says so")
   void refusals() {
     Status budget =
         new StatusBuilder()

@@ -45,12 +45,12 @@ class SpecProblemsTest {
             "spec.packages.foo.resources: some of cpuRequest, cpuLimit, memoryRequest, memoryLimit"
                 + " are not set; set all"),
         arguments(
-            "S7 an unknown interrupt",
+            "an unknown interrupt",
             inPackage("interrupt: {type: restart}"),
             "spec.packages.foo.interrupt.type: \"restart\" is not an interrupt type; use"
                 + " service, reboot, noop or restartAllServices"),
         arguments(
-            "S4 a package without version",
+            "a package without version",
             "packages: {foo: {image: r}}",
             "spec.packages.foo: version of package \"foo\" is blank; a package needs a name and a"
                 + " version"),
@@ -63,7 +63,7 @@ class SpecProblemsTest {
             "interruptionBudget: {percent: 1, count: 1}",
             "spec.interruptionBudget: both percent and count are set; remove one"),
         arguments(
-            "S2 an unknown sequencing",
+            "an unknown sequencing",
             "sequencing: global",
             "spec.sequencing: \"global\" is not valid; use node or all"));
   }

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// What a list or a watch that shows it no more does not end.
 class DoubtsTest {
 
-  @ParameterizedTest(name = "LX4 {0}: {1}")
-  @DisplayName("LX4 a Pod that may be at work is not gone because a list came back without it")
+  @ParameterizedTest(name = "{0}: {1}")
+  @DisplayName("a Pod that may be at work is not gone because a list came back without it")
   @CsvSource({
     "PENDING, false",
     "RUNNING, false",

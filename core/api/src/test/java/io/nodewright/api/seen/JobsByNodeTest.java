@@ -56,7 +56,7 @@ class JobsByNodeTest {
   }
 
   @Test
-  @DisplayName("J57 LX4 a Pod that runs on after its Job was taken away stands for its Job")
+  @DisplayName("a Pod that runs on after its Job was taken away stands for its Job")
   void aLostPodStandsForItsJob() {
     appears(job());
     appears(pod(Attempt.Phase.RUNNING));
@@ -71,7 +71,7 @@ class JobsByNodeTest {
   }
 
   @Test
-  @DisplayName("LX4 a new leader sees it too, from the Pod alone")
+  @DisplayName("a new leader sees it too, from the Pod alone")
   void aPodAloneStandsForItsJob() {
     appears(pod(Attempt.Phase.PENDING));
 
@@ -79,7 +79,7 @@ class JobsByNodeTest {
   }
 
   @Test
-  @DisplayName("LX4 so does one that was taken from its Job, and one whose identity is unreadable")
+  @DisplayName("so does one that was taken from its Job, and one whose identity is unreadable")
   void anOrphanStandsForItsJob() {
     appears(new OwnedAttempt("", KEY, false, attempt(Attempt.Phase.UNKNOWN)));
 

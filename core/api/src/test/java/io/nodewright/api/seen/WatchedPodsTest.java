@@ -48,7 +48,7 @@ class WatchedPodsTest {
           () -> Instant.EPOCH);
 
   @Test
-  @DisplayName("I3 a pod that the decision did not see has the node watched anew")
+  @DisplayName("a pod that the decision did not see has the node watched anew")
   void aMissedPodHasTheNodeWatchedAnew() {
     pods.want("nw", new TreeSet<>(Set.of("n1")));
     assertEquals(List.of(), pods.seen().onNodes().get("n1"));
@@ -62,7 +62,7 @@ class WatchedPodsTest {
   }
 
   @Test
-  @DisplayName("I3 pods that have gone since are no matter")
+  @DisplayName("pods that have gone since are no matter")
   void goneSinceIsNoMatter() {
     pods.want("nw", new TreeSet<>(Set.of("n1")));
 

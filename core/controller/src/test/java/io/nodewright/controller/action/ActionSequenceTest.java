@@ -43,7 +43,7 @@ class ActionSequenceTest {
   }
 
   @Test
-  @DisplayName("LW6 a busy server is asked again after ever longer pauses")
+  @DisplayName("a busy server is asked again after ever longer pauses")
   void aBusyServerIsAskedAgainAfterEverLongerPauses() throws InterruptedException {
     cluster.answers(
         "record",

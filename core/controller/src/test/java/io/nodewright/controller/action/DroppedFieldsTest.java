@@ -36,7 +36,7 @@ class DroppedFieldsTest {
   }
 
   @Test
-  @DisplayName("O36 fields that do not come back are named, once for all Jobs")
+  @DisplayName("fields that do not come back are named, once for all Jobs")
   void droppedFieldsAreNamedOnce() {
     Job stripped =
         new JobBuilder(whole())
@@ -57,7 +57,7 @@ class DroppedFieldsTest {
   }
 
   @Test
-  @DisplayName("O36 nothing is said of a Job that came back whole")
+  @DisplayName("nothing is said of a Job that came back whole")
   void aWholeJobIsSilent() {
     fields.check(whole(), new JobBuilder(whole()).editSpec().withSuspend(false).endSpec().build());
 

@@ -35,14 +35,14 @@ class NodeWritesTest {
   private final NodeWrites writes = new NodeWrites(server, caches, events, Clock.systemUTC());
 
   @Test
-  @DisplayName("LF5 nodes that are not seen and not there are gone")
+  @DisplayName("nodes that are not seen and not there are gone")
   void gone() {
     assertEquals(Outcome.UNCHANGED, writes.confirmGone(confirm("n1", "n2")));
     assertEquals(2, server.requests().size());
   }
 
   @Test
-  @DisplayName("LF5 one that is there all the same is seen from then on, and nothing more is done")
+  @DisplayName("one that is there all the same is seen from then on, and nothing more is done")
   void thereAllTheSame() {
     server.answers("GET /api/v1/nodes/n2", node("n2"));
 
@@ -54,7 +54,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("LF5 a look that fails is no answer")
+  @DisplayName("a look that fails is no answer")
   void noAnswer() {
     server.refuses("GET /api/v1/nodes/n1", new StatusBuilder().withCode(503));
 
@@ -62,7 +62,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("LW2 a node that carries what was decided on may lose something")
+  @DisplayName("a node that carries what was decided on may lose something")
   void asItWasSeen() {
     server.answers("GET /api/v1/nodes/n1", node("n1"));
 
@@ -70,7 +70,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("LW2 one that carries something else is seen from then on, and loses nothing")
+  @DisplayName("one that carries something else is seen from then on, and loses nothing")
   void carryingSomethingElse() {
     Node now = node("n1");
     now.getMetadata().setAnnotations(Map.of(Keys.PREFIX + "status_tuning", "complete"));
@@ -82,7 +82,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("LW2 nor does one that is gone, or another one of that name")
+  @DisplayName("nor does one that is gone, or another one of that name")
   void noLongerThatNode() {
     assertEquals(
         new Outcome.Ended("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
@@ -95,7 +95,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("LW6 a node that was deleted meanwhile is asked for once, and not seen any more")
+  @DisplayName("a node that was deleted meanwhile is asked for once, and not seen any more")
   void deletedMeanwhile() {
     caches.nodes().answered(node("n1"));
 
@@ -108,7 +108,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("RE4 a taint that the API server does not allow is told on the node")
+  @DisplayName("a taint that the API server does not allow is told on the node")
   void aTaintThatIsNotAllowed() {
     server.refuses(
         PATCH,
@@ -129,7 +129,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("RE4 LW2 a test that failed is no refusal, and nothing is told of it")
+  @DisplayName("a test that failed is no refusal, and nothing is told of it")
   void aTestThatFailed() {
     server.refuses(
         PATCH,

@@ -86,7 +86,7 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("I33 a budget's refusal is remembered with its text, and is nobody's failure")
+  @DisplayName("a budget's refusal is remembered with its text, and is nobody's failure")
   void refusedByBudget() {
     server.refuses(
         EVICTION,
@@ -106,7 +106,7 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("IE11 any other answer is told on the node, and is left to a later pass")
+  @DisplayName("any other answer is told on the node, and is left to a later pass")
   void failed() {
     server.refuses(EVICTION, refusal(403, "pods/eviction is forbidden"));
 
@@ -122,7 +122,7 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("I3 an interrupt's list finds a pod that was not seen: then it is not begun")
+  @DisplayName("an interrupt's list finds a pod that was not seen: then it is not begun")
   void aPodThatWasNotSeen() {
     server.answers(
         "GET /api/v1/pods",

@@ -30,7 +30,7 @@ class InitialSyncTest {
           term::get);
 
   @Test
-  @DisplayName("LX4 who begins to lead knows the Jobs of the leader before, whatever it watched")
+  @DisplayName("who begins to lead knows the Jobs of the leader before, whatever it watched")
   void jobsThatNoWatchHasShown() {
     server.answers(
         JOBS,

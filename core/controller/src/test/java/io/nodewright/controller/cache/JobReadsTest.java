@@ -28,7 +28,7 @@ class JobReadsTest {
   }
 
   @Test
-  @DisplayName("LX4 a Job is not gone before the Pod that it left is seen")
+  @DisplayName("a Job is not gone before the Pod that it left is seen")
   void aPodThatIsNotSeen() {
     server.answers(PODS, new PodListBuilder().withItems(SeenJobs.pod("Running")).build());
 
@@ -41,7 +41,7 @@ class JobReadsTest {
   }
 
   @Test
-  @DisplayName("LX4 Pods that have ended hold nothing")
+  @DisplayName("Pods that have ended hold nothing")
   void aPodThatHasEnded() {
     server.answers(PODS, new PodListBuilder().withItems(SeenJobs.pod("Failed")).build());
 

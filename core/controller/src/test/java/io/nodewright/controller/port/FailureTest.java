@@ -20,40 +20,40 @@ class FailureTest {
 
   static Stream<Arguments> answers() {
     return Stream.of(
-        arguments("LW2 not there", code(404), Kind.PRECONDITION),
-        arguments("LW2 another version or UID", code(409), Kind.PRECONDITION),
-        arguments("LW2 a list that is too old", code(410), Kind.PRECONDITION),
+        arguments("not there", code(404), Kind.PRECONDITION),
+        arguments("another version or UID", code(409), Kind.PRECONDITION),
+        arguments("a list that is too old", code(410), Kind.PRECONDITION),
         arguments(
-            "LW2 a JSON Patch that does not apply, which names no object",
+            "a JSON Patch that does not apply, which names no object",
             refusal("the server rejected our request due to an error in our request", "", ""),
             Kind.PRECONDITION),
-        arguments("LW2 a 422 of which nothing is known", code(422), Kind.PRECONDITION),
+        arguments("a 422 of which nothing is known", code(422), Kind.PRECONDITION),
         arguments(
-            "LW2 a merge patch of an object that has another UID by now",
+            "a merge patch of an object that has another UID by now",
             refusal(
                 "Node \"gpu1\" is invalid: metadata.uid: Invalid value: \"u1\": field is immutable",
                 "Node",
                 "metadata.uid"),
             Kind.PRECONDITION),
         arguments(
-            "RE4 an object that its kind does not allow",
+            "an object that its kind does not allow",
             refusal(
                 "Node \"gpu1\" is invalid: spec.taints[1]: Invalid value: \"a b\"",
                 "Node",
                 "spec.taints[1]"),
             Kind.REFUSED),
         arguments(
-            "RE4 a policy in the API server, which answers 422 unless told otherwise",
+            "a policy in the API server, which answers 422 unless told otherwise",
             refusal(
                 "nodes \"gpu1\" is forbidden: ValidatingAdmissionPolicy 'p' denied request: no",
                 "nodes",
                 ""),
             Kind.REFUSED),
         arguments(
-            "RE4 a webhook that answers 422",
+            "a webhook that answers 422",
             refusal("admission webhook \"w\" denied the request: no", "", ""),
             Kind.REFUSED),
-        arguments("RE4 a webhook, or a missing permission", code(403), Kind.REFUSED),
+        arguments("a webhook, or a missing permission", code(403), Kind.REFUSED),
         arguments("too large", code(413), Kind.REFUSED),
         arguments("too many requests", code(429), Kind.BUSY),
         arguments("no leader in etcd", code(500), Kind.BUSY),

@@ -17,7 +17,7 @@ class EventDeduplicatorTest {
   private final EventDeduplicator repeats = new EventDeduplicator();
 
   @Test
-  @DisplayName("O20 an event that comes every two seconds for an hour is recorded six times")
+  @DisplayName("an event that comes every two seconds for an hour is recorded six times")
   void forHours() {
     int recorded = 0;
     for (int second = 0; second < 3_600; second += 2) {
@@ -30,7 +30,7 @@ class EventDeduplicatorTest {
   }
 
   @Test
-  @DisplayName("O20 other words are another event, and one that was not recorded comes again")
+  @DisplayName("other words are another event, and one that was not recorded comes again")
   void others() {
     repeats.recorded(event(0, "refused"));
     assertFalse(repeats.repeats(event(2, "refused otherwise")));
@@ -40,7 +40,7 @@ class EventDeduplicatorTest {
   }
 
   @Test
-  @DisplayName("O20 what is normal is told at transitions, each time")
+  @DisplayName("what is normal is told at transitions, each time")
   void normal() {
     repeats.recorded(event(0, false, "cordoned"));
     assertFalse(repeats.repeats(event(2, false, "cordoned")));

@@ -55,7 +55,7 @@ class EventWriterTest {
   }
 
   /// The API server counts bytes (`len` of Go), and a longer note costs the whole event.
-  @ParameterizedTest(name = "O21 a note of many \"{0}\" is cut to {1} bytes")
+  @ParameterizedTest(name = "a note of many \"{0}\" is cut to {1} bytes")
   @CsvSource({"x, 1024", "ä, 1023", "€, 1023", "😀, 1023"})
   void hasANoteThatIsTaken(String character, int bytes) {
     String note = about("gpu1", character.repeat(2000), "operator-0").getNote();
@@ -64,7 +64,7 @@ class EventWriterTest {
     assertEquals("…", note.replace(character, ""), "a character is cut in two");
   }
 
-  @ParameterizedTest(name = "O21 a note of {1} times \"{0}\" stays whole")
+  @ParameterizedTest(name = "a note of {1} times \"{0}\" stays whole")
   @CsvSource({"x, 1024", "ä, 512", "😀, 256"})
   void leavesANoteThatFits(String character, int times) {
     String note = character.repeat(times);
@@ -72,13 +72,13 @@ class EventWriterTest {
   }
 
   @Test
-  @DisplayName("O21 an instance has at most 128 bytes")
+  @DisplayName("an instance has at most 128 bytes")
   void hasAnInstanceThatIsTaken() {
     assertEquals(128, about("gpu1", "why", "o".repeat(200)).getReportingInstance().length());
   }
 
   @Test
-  @DisplayName("O21 a long name is not cut behind a dot or a dash")
+  @DisplayName("a long name is not cut behind a dot or a dash")
   void hasANameThatIsTaken() {
     String node = "n".repeat(247) + "-.node";
     assertEquals("n".repeat(247) + ".abc", about(node, "why", "o").getMetadata().getName());

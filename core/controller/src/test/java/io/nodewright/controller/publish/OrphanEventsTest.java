@@ -31,7 +31,7 @@ class OrphanEventsTest {
       new OrphanEvents(told::add, Clock.fixed(NOW, ZoneOffset.UTC));
 
   @Test
-  @DisplayName("IE9 a cordon of nobody is told on its node, once")
+  @DisplayName("a cordon of nobody is told on its node, once")
   void toldOnce() {
     orphans.scan(fleet(cordoned("n1", "gone")));
     orphans.scan(fleet(cordoned("n1", "gone")));
@@ -47,7 +47,7 @@ class OrphanEventsTest {
   }
 
   @Test
-  @DisplayName("IE9 a cordon whose NodeWright is there is none, until that goes")
+  @DisplayName("a cordon whose NodeWright is there is none, until that goes")
   void notWhileItIsThere() {
     orphans.scan(fleet(List.of("tuning"), cordoned("n1", "tuning")));
     assertEquals(List.of(), told);
@@ -57,7 +57,7 @@ class OrphanEventsTest {
   }
 
   @Test
-  @DisplayName("IE9 one that was given back and is there again is told again")
+  @DisplayName("one that was given back and is there again is told again")
   void toldAgain() {
     orphans.scan(fleet(cordoned("n1", "gone")));
     orphans.scan(fleet(cordoned("n1")));
@@ -67,7 +67,7 @@ class OrphanEventsTest {
   }
 
   @Test
-  @DisplayName("IE9 two cordons on one node are two")
+  @DisplayName("two cordons on one node are two")
   void eachByItself() {
     orphans.scan(fleet(cordoned("n1", "gone", "left")));
 

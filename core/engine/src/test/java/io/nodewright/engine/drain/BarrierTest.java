@@ -34,18 +34,18 @@ class BarrierTest {
 
   static Stream<Arguments> rows() {
     return Stream.of(
-        arguments("I15 a protected pod holds", PROTECTED, training(), true),
+        arguments("a protected pod holds", PROTECTED, training(), true),
         arguments(
-            "I14 an empty selector protects none", LabelSelector.EVERYTHING, training(), false),
-        arguments("I16 a finished pod does not hold", PROTECTED, training().finished(), false),
-        arguments("I23 a terminating one does", PROTECTED, training().terminating(), true),
-        arguments("I13 another pod does not", PROTECTED, aPod("web"), false),
+            "an empty selector protects none", LabelSelector.EVERYTHING, training(), false),
+        arguments("a finished pod does not hold", PROTECTED, training().finished(), false),
+        arguments("a terminating one does", PROTECTED, training().terminating(), true),
+        arguments("another pod does not", PROTECTED, aPod("web"), false),
         arguments(
-            "I15 a DaemonSet's, a mirror's or kube-system's pod holds if it matches",
+            "a DaemonSet's, a mirror's or kube-system's pod holds if it matches",
             PROTECTED,
             training().daemonSet().mirror().in("kube-system"),
             true),
-        arguments("ID4 a package pod never holds", PROTECTED, training().ofPackage(), false));
+        arguments("a package pod never holds", PROTECTED, training().ofPackage(), false));
   }
 
   private static PodBuilder training() {
@@ -53,7 +53,7 @@ class BarrierTest {
   }
 
   @Test
-  @DisplayName("I18 the message names one node")
+  @DisplayName("the message names one node")
   void oneNode() {
     assertEquals(
         "1 node blocked by non-interrupt pods (n1). Waiting.",
@@ -61,7 +61,7 @@ class BarrierTest {
   }
 
   @Test
-  @DisplayName("I18 the message sorts the names of several")
+  @DisplayName("the message sorts the names of several")
   void severalNodes() {
     assertEquals(
         "2 nodes blocked by non-interrupt pods (node-a, node-b). Waiting.",
@@ -69,7 +69,7 @@ class BarrierTest {
   }
 
   @Test
-  @DisplayName("I19 the message of twelve nodes names none")
+  @DisplayName("the message of twelve nodes names none")
   void manyNodes() {
     assertEquals(
         "12 nodes blocked by non-interrupt pods (list truncated; see controller logs). Waiting.",
@@ -77,7 +77,7 @@ class BarrierTest {
   }
 
   @Test
-  @DisplayName("I32 the condition names what blocks each node")
+  @DisplayName("the condition names what blocks each node")
   void drainBlocked() {
     SortedMap<String, List<DrainBlocker>> blockers = new TreeMap<>();
     blockers.put(
@@ -100,7 +100,7 @@ class BarrierTest {
   }
 
   @Test
-  @DisplayName("I32 at most ten pods are listed")
+  @DisplayName("at most ten pods are listed")
   void manyBlockers() {
     SortedMap<String, List<DrainBlocker>> blockers = new TreeMap<>();
     blockers.put(

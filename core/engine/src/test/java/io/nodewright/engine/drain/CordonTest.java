@@ -31,37 +31,37 @@ class CordonTest {
   static Stream<Arguments> steps() {
     return Stream.of(
         arguments(
-            "I1 L5 a schedulable node is cordoned, and not drained in that pass",
+            "a schedulable node is cordoned, and not drained in that pass",
             node(SCHEDULABLE, NOT_OURS, false),
             new CordonStep.Cordon(),
             false),
         arguments(
-            "I1 also when another NodeWright's annotation is there",
+            "also when another NodeWright's annotation is there",
             node(SCHEDULABLE, NOT_OURS, true, "nw2"),
             new CordonStep.Cordon(),
             false),
         arguments(
-            "I7 I81 a node that somebody uncordoned is cordoned again",
+            "a node that somebody uncordoned is cordoned again",
             node(SCHEDULABLE, OURS, false),
             new CordonStep.Cordon(),
             false),
         arguments(
-            "I2 a cordon that is stored with our annotation holds",
+            "a cordon that is stored with our annotation holds",
             node(CORDONED, OURS, false),
             new CordonStep.Own(),
             true),
         arguments(
-            "I8 L12 a cordon of another NodeWright is joined first",
+            "a cordon of another NodeWright is joined first",
             node(CORDONED, NOT_OURS, false, "nw2"),
             new CordonStep.Join(),
             false),
         arguments(
-            "I8 so is the persistent cordon",
+            "so is the persistent cordon",
             node(CORDONED, NOT_OURS, true),
             new CordonStep.Join(),
             false),
         arguments(
-            "I5 L11 a foreign cordon holds and nothing is written",
+            "a foreign cordon holds and nothing is written",
             node(CORDONED, NOT_OURS, false),
             new CordonStep.Foreign(),
             true));
@@ -78,27 +78,27 @@ class CordonTest {
   static Stream<Arguments> releases() {
     return Stream.of(
         arguments(
-            "I9 the own annotation goes, the node stays cordoned for the other",
+            "the own annotation goes, the node stays cordoned for the other",
             node(CORDONED, OURS, false, "nw2"),
             new CordonRelease.Leave(List.of("cordon_nw2")),
             "[nw1] cordon released, still held by cordon_nw2"),
         arguments(
-            "I10 I12 the last holder makes the node schedulable",
+            "the last holder makes the node schedulable",
             node(CORDONED, OURS, false),
             new CordonRelease.Uncordon(),
             "[nw1] uncordoned"),
         arguments(
-            "I83 the persistent cordon stays",
+            "the persistent cordon stays",
             node(CORDONED, OURS, true),
             new CordonRelease.Leave(List.of("runtimeRequiredCordon")),
             "[nw1] cordon released, still held by runtimeRequiredCordon"),
         arguments(
-            "I6 a foreign cordon is nobody's to lift",
+            "a foreign cordon is nobody's to lift",
             node(CORDONED, NOT_OURS, false),
             new CordonRelease.Nothing(),
             ""),
         arguments(
-            "I6 nor is one that others hold",
+            "nor is one that others hold",
             node(CORDONED, NOT_OURS, false, "nw2"),
             new CordonRelease.Nothing(),
             ""));
@@ -113,22 +113,22 @@ class CordonTest {
   static Stream<Arguments> persistent() {
     return Stream.of(
         arguments(
-            "I82 the cordon comes with the end of the taint, where that is asked for",
+            "the cordon comes with the end of the taint, where that is asked for",
             node(SCHEDULABLE, NOT_OURS, false),
             true,
             new PersistentCordon.Place()),
         arguments(
-            "I82 and not without it",
+            "and not without it",
             node(SCHEDULABLE, NOT_OURS, false),
             false,
             new PersistentCordon.Nothing()),
         arguments(
-            "I84 uncordoned by hand, the mark goes and the node stays schedulable",
+            "uncordoned by hand, the mark goes and the node stays schedulable",
             node(SCHEDULABLE, NOT_OURS, true),
             false,
             new PersistentCordon.Unmark()),
         arguments(
-            "I83 it survives while the node is unschedulable",
+            "it survives while the node is unschedulable",
             node(CORDONED, OURS, true),
             false,
             new PersistentCordon.Nothing()));

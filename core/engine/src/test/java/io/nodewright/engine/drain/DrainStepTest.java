@@ -36,16 +36,16 @@ class DrainStepTest {
 
   static Stream<Arguments> rows() {
     return Stream.of(
-        arguments("I2 without pods to move the node is drained", given(), new DrainStep.Drained()),
+        arguments("without pods to move the node is drained", given(), new DrainStep.Drained()),
         arguments(
-            "I24 I27 I29 pods that stay do not count",
+            "pods that stay do not count",
             given(
                 aPod("a").tolerating("", "Exists", ""),
                 aPod("b").ofPackage(),
                 aPod("c").daemonSet().terminating()),
             new DrainStep.Drained()),
         arguments(
-            "I2 the first pass stores its start, before the call",
+            "the first pass stores its start, before the call",
             given(aPod("web")),
             new DrainStep.Call(
                 Instant.parse("2026-03-04T10:00:00Z"),
@@ -54,7 +54,7 @@ class DrainStepTest {
                 List.of(),
                 List.of())),
         arguments(
-            "I2 a start that cannot be read starts anew",
+            "a start that cannot be read starts anew",
             given(aPod("web")).started("yesterday"),
             new DrainStep.Call(
                 Instant.parse("2026-03-04T10:00:00Z"),
@@ -63,74 +63,74 @@ class DrainStepTest {
                 List.of(),
                 List.of())),
         arguments(
-            "I41 an evicted pod is waited for and not called again",
+            "an evicted pod is waited for and not called again",
             given(aPod("web").terminating()).started(),
             new DrainStep.Awaits(START, refs("web"))),
         arguments(
-            "I40 with disableEviction pods are deleted",
+            "with disableEviction pods are deleted",
             given(aPod("web")).started().deleting(),
             new DrainStep.Call(START, List.of(), refs("web"), List.of(), List.of())),
         arguments(
-            "I30 a bare pod holds the node and nothing is called",
+            "a bare pod holds the node and nothing is called",
             given(aPod("web"), aPod("bare").bare()).started().gentle(),
             new DrainStep.Held(START, List.of(BARE_BLOCKED))),
         arguments(
-            "I33 I34 after a refusal the node is left alone for 30 s",
+            "after a refusal the node is left alone for 30 s",
             given(aPod("other"), aPod("web")).started().refused("web", "nw", -28),
             new DrainStep.Pauses(START, List.of(WEB_BLOCKED), NOW.plusSeconds(2))),
         arguments(
-            "I35 then there is one new attempt, and the blocker stays recorded until its answer",
+            "then there is one new attempt, and the blocker stays recorded until its answer",
             given(aPod("web")).started().refused("web", "nw", -30),
             new DrainStep.Call(START, refs("web"), List.of(), List.of(), List.of(WEB_BLOCKED))),
         arguments(
-            "I36 when the refused pod is gone the node is drained at once",
+            "when the refused pod is gone the node is drained at once",
             given().started().recorded(WEB_BLOCKED).refused("web", "nw", -5),
             new DrainStep.Drained()),
         arguments(
-            "I36 or attempts at once, when others are left",
+            "or attempts at once, when others are left",
             given(aPod("late")).started().recorded(WEB_BLOCKED).refused("web", "nw", -5),
             new DrainStep.Call(START, refs("late"), List.of(), List.of(), List.of())),
         arguments(
-            "I37 a refusal of another NodeWright does not keep this one from its attempt",
+            "a refusal of another NodeWright does not keep this one from its attempt",
             given(aPod("web")).started().refused("web", "nw2", -5),
             new DrainStep.Call(START, refs("web"), List.of(), List.of(), List.of())),
         arguments(
-            "I38 after a restart it is attempted at once",
+            "after a restart it is attempted at once",
             given(aPod("web")).started().recorded(WEB_BLOCKED),
             new DrainStep.Call(START, refs("web"), List.of(), List.of(), List.of(WEB_BLOCKED))),
         arguments(
-            "I34 a recorded blocker holds the pause that another NodeWright's refusal began",
+            "a recorded blocker holds the pause that another NodeWright's refusal began",
             given(aPod("other"), aPod("web"))
                 .started()
                 .recorded(WEB_BLOCKED)
                 .refused("other", "nw2", -5),
             new DrainStep.Pauses(START, List.of(WEB_BLOCKED), NOW.plusSeconds(25))),
         arguments(
-            "I34 a blocker that terminates blocks no more",
+            "a blocker that terminates blocks no more",
             given(aPod("web").terminating()).started().refused("web", "nw", -5),
             new DrainStep.Awaits(START, refs("web"))),
         arguments(
-            "I43 L109 at the timeout nothing is called",
+            "at the timeout nothing is called",
             given(aPod("web"), aPod("gone").terminating()).started().timeout(60),
             new DrainStep.TimedOut(START, refs("gone", "web"), List.of())),
         arguments(
-            "I44 the timeout comes before the pause",
+            "the timeout comes before the pause",
             given(aPod("web")).started().timeout(60).refused("web", "nw", -5),
             new DrainStep.TimedOut(START, refs("web"), List.of(WEB_BLOCKED))),
         arguments(
-            "I43 a bare pod is named at the timeout",
+            "a bare pod is named at the timeout",
             given(aPod("bare").bare()).started().gentle().timeout(60),
             new DrainStep.TimedOut(START, refs("bare"), List.of(BARE_BLOCKED))),
         arguments(
-            "I45 once the blocker is gone the node is drained, timeout or not",
+            "once the blocker is gone the node is drained, timeout or not",
             given().started().timeout(60),
             new DrainStep.Drained()),
         arguments(
-            "I43 a timeout that is raised lets it go on",
+            "a timeout that is raised lets it go on",
             given(aPod("web")).started().timeout(90),
             new DrainStep.Call(START, refs("web"), List.of(), List.of(), List.of())),
         arguments(
-            "I47 without a timeout a stuck pod is waited for",
+            "without a timeout a stuck pod is waited for",
             given(aPod("web").terminating()).started("2026-01-01T00:00:00Z"),
             new DrainStep.Awaits(Instant.parse("2026-01-01T00:00:00Z"), refs("web"))));
   }

@@ -46,30 +46,30 @@ class InterruptJobTest {
   static Stream<Arguments> verdicts() {
     RestartVerdict goesOn = new RestartVerdict.GoesOn();
     return Stream.of(
-        arguments("J38 JI3 two restarts of three", job(3, 2, BACK_OFF), goesOn),
-        arguments("J39 JI3 a running container is never ended", job(3, 3, RUNNING), goesOn),
-        arguments("I63 JI3 whatever its count", job(3, 5, RUNNING), goesOn),
+        arguments("two restarts of three", job(3, 2, BACK_OFF), goesOn),
+        arguments("a running container is never ended", job(3, 3, RUNNING), goesOn),
+        arguments("whatever its count", job(3, 5, RUNNING), goesOn),
         arguments(
-            "J40 L72 I62 JI5 the fourth failed run ends it",
+            "the fourth failed run ends it",
             job(3, 3, BACK_OFF),
             new RestartVerdict.Spent(3)),
-        arguments("JI3 also while it is ended", job(3, 3, ENDED), new RestartVerdict.Spent(3)),
+        arguments("also while it is ended", job(3, 3, ENDED), new RestartVerdict.Spent(3)),
         arguments(
-            "JI4 restarts that were no failures spend it too",
+            "restarts that were no failures spend it too",
             job(3, 4, ENDED),
             new RestartVerdict.Spent(4)),
         arguments(
-            "J16 JI1 L73 a reboot has no allowance and is bounded by its deadline alone",
+            "a reboot has no allowance and is bounded by its deadline alone",
             job(-1, 99, BACK_OFF),
             goesOn),
         arguments(
-            "JI7 allowance 0: the first failed run", job(0, 0, ENDED), new RestartVerdict.Spent(0)),
+            "allowance 0: the first failed run", job(0, 0, ENDED), new RestartVerdict.Spent(0)),
         arguments(
-            "JI3 a container that waits for its sandbox does not fail",
+            "a container that waits for its sandbox does not fail",
             job(3, 3, new ContainerState.Waiting("PodInitializing", "")),
             goesOn),
         arguments(
-            "JI8 a Job that was ended is not judged again",
+            "a Job that was ended is not judged again",
             with(job(3, 3, BACK_OFF), new JobPhase.Unfinished(), true),
             goesOn));
   }
@@ -99,67 +99,67 @@ class InterruptJobTest {
         with(withoutPods(job(3, 0, RUNNING)), new JobPhase.Failed("Other", "", NOW), false);
     return Stream.of(
         arguments(
-            "I54 L9 L75 LM7 host and siblings complete, nothing is owed any more",
+            "host and siblings complete, nothing is owed any more",
             complete,
             "a interrupt/in_progress owed, b interrupt/skipped owed",
             "a interrupt/complete, b interrupt/complete",
             false),
         arguments(
-            "I55 a repeat changes nothing",
+            "a repeat changes nothing",
             complete,
             "a interrupt/complete, b interrupt/complete",
             "a interrupt/complete, b interrupt/complete",
             false),
         arguments(
-            "LM7 a host that moved on stays where it is, its siblings are promoted",
+            "a host that moved on stays where it is, its siblings are promoted",
             complete,
             "a apply/in_progress owed, b interrupt/skipped owed",
             "a apply/in_progress owed, b interrupt/complete",
             false),
         arguments(
-            "LX1 an absent entry is not created",
+            "an absent entry is not created",
             complete,
             "b config/complete owed",
             "b config/complete owed",
             false),
         arguments(
-            "L46 all that were covered have it behind them",
+            "all that were covered have it behind them",
             of(complete, Stage.UNINSTALL_INTERRUPT),
             "a uninstall-interrupt/in_progress, b uninstall-interrupt/erroring",
             "a uninstall-interrupt/complete, b uninstall-interrupt/complete",
             false),
         arguments(
-            "L73 a failing container shows on the host alone",
+            "a failing container shows on the host alone",
             failing,
             "a interrupt/in_progress owed, b interrupt/skipped owed",
             "a interrupt/erroring owed, b interrupt/skipped owed",
             false),
         arguments(
-            "I60 its deadline needs no further evidence",
+            "its deadline needs no further evidence",
             deadline,
             "a interrupt/in_progress owed, b interrupt/skipped owed",
             "a interrupt/erroring owed, b interrupt/skipped owed",
             true),
         arguments(
-            "I62 LM12 nor do its spent restarts; siblings stay skipped",
+            "nor do its spent restarts; siblings stay skipped",
             spent,
             "a interrupt/erroring owed, b interrupt/skipped owed",
             "a interrupt/erroring owed, b interrupt/skipped owed",
             true),
         arguments(
-            "JI9 any other end without a failure seen is no verdict",
+            "any other end without a failure seen is no verdict",
             lost,
             "a interrupt/in_progress owed",
             "a interrupt/in_progress owed",
             false),
         arguments(
-            "LW5 a Job about to fail for less than two minutes is none yet",
+            "a Job about to fail for less than two minutes is none yet",
             with(job(3, 0, RUNNING), new JobPhase.Failing(NOW.minusSeconds(119)), false),
             "a interrupt/in_progress owed",
             "a interrupt/in_progress owed",
             false),
         arguments(
-            "LW5 for two minutes it counts as failed: its node never comes back",
+            "for two minutes it counts as failed: its node never comes back",
             with(job(3, 0, RUNNING), new JobPhase.Failing(NOW.minusSeconds(120)), false),
             "a interrupt/in_progress owed",
             "a interrupt/erroring owed",

@@ -43,49 +43,49 @@ class MergeTest {
         with(aPackage("p", "1.0.0").interrupt(Interrupt.Type.REBOOT).build(), "a*", service("x"));
     return Stream.of(
         arguments(
-            "LD5 a first install owes the package's own",
+            "a first install owes the package's own",
             reboot,
             at(reboot, Stage.APPLY, true),
             List.of(),
             of(Interrupt.Type.REBOOT)),
         arguments(
-            "L28 I71 pending and a changed key: merged, the higher rank wins",
+            "pending and a changed key: merged, the higher rank wins",
             both,
             at(both, Stage.CONFIG, true),
             List.of("a.conf"),
             of(Interrupt.Type.REBOOT)),
         arguments(
-            "I69 L26 cleared and a changed key: the key's alone",
+            "cleared and a changed key: the key's alone",
             both,
             at(both, Stage.CONFIG, false),
             List.of("a.conf"),
             service("x")),
         arguments(
-            "I70 L27 cleared and no key that matches: nothing",
+            "cleared and no key that matches: nothing",
             both,
             at(both, Stage.CONFIG, false),
             List.of("b.conf"),
             NONE),
         arguments(
-            "L29 no own interrupt, a key that a glob matches",
+            "no own interrupt, a key that a glob matches",
             service,
             at(service, Stage.CONFIG, false),
             List.of("a.properties"),
             service("x")),
         arguments(
-            "LD5 no own interrupt, no key: nothing",
+            "no own interrupt, no key: nothing",
             service,
             at(service, Stage.CONFIG, false),
             List.of(),
             NONE),
         arguments(
-            "L44 an uninstall owes its own, without a look at the flag",
+            "an uninstall owes its own, without a look at the flag",
             reboot,
             at(reboot, Stage.UNINSTALL, false),
             List.of(),
             of(Interrupt.Type.REBOOT)),
         arguments(
-            "LD5 an entry without the flag is done with it",
+            "an entry without the flag is done with it",
             reboot,
             at(reboot, Stage.CONFIG, false),
             List.of(),
@@ -101,31 +101,31 @@ class MergeTest {
   static Stream<Arguments> groups() {
     return Stream.of(
         arguments(
-            "I48 L74 LM5 services are united; the first by name hosts",
+            "services are united; the first by name hosts",
             List.of(ready("zeb", service("cron")), ready("dax", service("containerd", "foobar"))),
             group("dax", service("containerd", "cron", "foobar"), "dax", "zeb")),
         arguments(
-            "I49 L76 LM4 a reboot wins and drops the services",
+            "a reboot wins and drops the services",
             List.of(ready("dexter", of(Interrupt.Type.REBOOT)), ready("alan", service("rsyslog"))),
             group("dexter", of(Interrupt.Type.REBOOT), "alan", "dexter")),
         arguments(
-            "LM4 restartAllServices is above service and noop",
+            "restartAllServices is above service and noop",
             List.of(
                 ready("a", of(Interrupt.Type.NOOP)),
                 ready("b", of(Interrupt.Type.RESTART_ALL_SERVICES)),
                 ready("c", service("x"))),
             group("b", of(Interrupt.Type.RESTART_ALL_SERVICES), "a", "b", "c")),
         arguments(
-            "I50 L77 LM2 one that is not as far holds the others",
+            "one that is not as far holds the others",
             List.of(
                 ready("a", of(Interrupt.Type.REBOOT)), member("b", service("x"), Standing.BUSY)),
             new InterruptGroup.Waits(List.of(ref("a")), List.of(ref("b")))),
         arguments(
-            "LM2 nobody is ready",
+            "nobody is ready",
             List.of(member("b", service("x"), Standing.BUSY)),
             new InterruptGroup.Nobody()),
         arguments(
-            "LM8 LM10 those that have begun go by themselves",
+            "those that have begun go by themselves",
             List.of(
                 ready("late", of(Interrupt.Type.REBOOT)),
                 member("a", service("x"), Standing.BEGUN),
@@ -133,11 +133,11 @@ class MergeTest {
                 member("c", service("z"), Standing.BUSY)),
             group("a", service("x", "y"), "a", "b")),
         arguments(
-            "J14 duplicates are dropped and the union is sorted",
+            "duplicates are dropped and the union is sorted",
             List.of(ready("a", service("containerd")), ready("b", service("cron", "containerd"))),
             group("a", service("containerd", "cron"), "a", "b")),
         arguments(
-            "J14 a single package keeps its order, without duplicates",
+            "a single package keeps its order, without duplicates",
             List.of(ready("a", service("cron", "containerd", "cron"))),
             group("a", service("cron", "containerd"), "a")));
   }

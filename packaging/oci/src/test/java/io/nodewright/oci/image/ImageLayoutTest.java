@@ -69,7 +69,7 @@ class ImageLayoutTest {
   }
 
   @Test
-  @DisplayName("O42 the user is a number, so that a cluster can tell that it is not root")
+  @DisplayName("the user is a number, so that a cluster can tell that it is not root")
   void user() throws IOException {
     ImageLayout layout = write("one");
     JsonNode config = tree(layout.blob(layout.config().digest()));

@@ -35,7 +35,7 @@ class BrokenPackagesTest {
   }
 
   @Test
-  @DisplayName("A103 a new package has nothing wrong")
+  @DisplayName("a new package has nothing wrong")
   void good() throws IOException {
     assertEquals(List.of(), Lint.of(folder));
     assertEquals(List.of(), Lint.of(folder.resolve("config.json")));
@@ -73,67 +73,67 @@ class BrokenPackagesTest {
     String apply = "\"path\": \"apply.sh\"";
     return Stream.of(
         fault(
-            "B15 a comma too many",
+            "a comma too many",
             config("\"v1\",", "\"v1\",,"),
             "ERROR config.json:2: not JSON: column",
             "trailing commas"),
         fault(
-            "B17 no schema version",
+            "no schema version",
             config("  \"schema_version\": \"v1\",\n", ""),
             "ERROR config.json: schema_version is missing",
             "add \"schema_version\": \"v1\""),
         fault(
-            "B18 another schema version",
+            "another schema version",
             config("\"v1\"", "\"v2\""),
             "ERROR config.json: unknown schema version \"v2\"",
             "write \"schema_version\": \"v1\""),
         fault(
-            "B19 a field is missing",
+            "a field is missing",
             config("  \"expected_config_files\": [\"settings\"],\n", ""),
             "ERROR config.json: required property \"expected_config_files\" is missing",
             "add \"expected_config_files\": []"),
         fault(
-            "B20 two numbers for a version",
+            "two numbers for a version",
             config("\"1.0.0\"", "\"1.0\""),
             "ERROR config.json /package_version: \"1.0\" is not a version",
             "three numbers"),
         fault(
-            "B21 a name with a slash",
+            "a name with a slash",
             config("\"demo\"", "\"team/demo\""),
             "ERROR config.json /package_name: package_name \"team/demo\" is not",
             "without \"/\""),
         fault(
-            "B22 a field of a step is missing",
+            "a field of a step is missing",
             config("\"on_host\": true,", ""),
             "ERROR config.json /modes/apply/0: required property \"on_host\" is missing",
             "add \"on_host\": true"),
         fault(
-            "B23 no return code",
+            "no return code",
             config("\"returncodes\": [0]", "\"returncodes\": []"),
             "ERROR config.json /modes/apply/0/returncodes: at least one",
             "write \"returncodes\": [0]"),
         fault(
-            "B24 a return code that cannot be",
+            "a return code that cannot be",
             config("\"returncodes\": [0]", "\"returncodes\": [0, 256]"),
             "WARN config.json /modes/apply/0/returncodes: 256 can never match",
             "0 to 255"),
         fault(
-            "B25 a truth in quotes",
+            "a truth in quotes",
             config("\"on_host\": true", "\"on_host\": \"true\""),
             "ERROR config.json /modes/apply/0/on_host: boolean expected",
             "without quotes"),
         fault(
-            "B29 a stage without its check",
+            "a stage without its check",
             config("\"apply-check\"", "\"uninstall-chek\""),
             "ERROR config.json /modes: unknown mode \"uninstall-chek\"",
             "did you mean \"uninstall-check\"?"),
         fault(
-            "B31 an upgrade step elsewhere",
+            "an upgrade step elsewhere",
             config("\"upgrade_step\": false", "\"upgrade_step\": true"),
             "ERROR config.json /modes/apply/0: upgrade_step is allowed in upgrade",
             "\"upgrade_step\": false"),
         fault(
-            "B32 an upgrade step with arguments",
+            "an upgrade step with arguments",
             folder -> {
               Path file = folder.resolve("config.json");
               String text = Files.readString(file);
@@ -146,27 +146,27 @@ class BrokenPackagesTest {
             "ERROR config.json /modes/upgrade/0: an upgrade step takes no arguments",
             "\"arguments\": []"),
         fault(
-            "B33 a path out of the package",
+            "a path out of the package",
             config(apply, "\"path\": \"../apply.sh\""),
             "ERROR config.json: step path \"../apply.sh\" leads out of skyhook_dir",
             "below skyhook_dir"),
         fault(
-            "B34 a step whose file is not there",
+            "a step whose file is not there",
             config(apply, "\"path\": \"Apply.sh\""),
             "ERROR config.json: step files not found: Apply.sh",
             "case-sensitive"),
         fault(
-            "B44 a key twice",
+            "a key twice",
             config("  \"modes\"", "  \"package_name\": \"demo\",\n  \"modes\""),
             "ERROR config.json /package_name: duplicate key",
             "remove one"),
         fault(
-            "B45 a field nobody knows",
+            "a field nobody knows",
             config("\"on_host\": true,", "\"on_host\": true, \"return_codes\": [0],"),
             "WARN config.json /modes/apply/0/return_codes: unknown field",
             "did you mean \"returncodes\"?"),
         fault(
-            "B43 a config key that is a path",
+            "a config key that is a path",
             config("[\"settings\"]", "[\"settings\", \"../settings\"]"),
             "ERROR config.json /expected_config_files/1: expected config file \"../settings\" leads",
             "without a path"),
@@ -180,12 +180,12 @@ class BrokenPackagesTest {
   private static Stream<Arguments> inFiles() {
     return Stream.of(
         fault(
-            "B14 no config.json",
+            "no config.json",
             folder -> Files.delete(folder.resolve("config.json")),
             "ERROR config.json: ",
             "package init"),
         fault(
-            "B36 a step that is a link out of the package",
+            "a step that is a link out of the package",
             folder -> {
               Files.delete(folder.resolve("skyhook_dir/apply.sh"));
               Files.createSymbolicLink(folder.resolve("skyhook_dir/apply.sh"), Path.of("/bin/sh"));
@@ -193,12 +193,12 @@ class BrokenPackagesTest {
             "ERROR skyhook_dir/apply.sh: leads outside the package directory",
             "copy of the file"),
         fault(
-            "B37 no first line",
+            "no first line",
             script("post_interrupt_check.sh", "test -d /etc/demo || exit 1\n"),
             "ERROR skyhook_dir/post_interrupt_check.sh:1: has no \"#!\" line",
             "#!/usr/bin/env bash"),
         fault(
-            "B38 Windows line ends",
+            "Windows line ends",
             script("post_interrupt.sh", "#!/bin/bash\r\ntest -d /etc/demo\r\n"),
             "ERROR skyhook_dir/post_interrupt.sh:1: has Windows line ends",
             "sed -i 's/\\r$//' skyhook_dir/post_interrupt.sh"),
@@ -209,7 +209,7 @@ class BrokenPackagesTest {
             "ERROR skyhook_dir/lib/common.sh:9: has Windows line ends",
             "sed -i 's/\\r$//' skyhook_dir/lib/common.sh"),
         fault(
-            "B41 a step that is not executable",
+            "a step that is not executable",
             folder ->
                 Files.setPosixFilePermissions(
                     folder.resolve("skyhook_dir/apply.sh"),
@@ -254,7 +254,7 @@ class BrokenPackagesTest {
             "remove it"));
   }
 
-  @ParameterizedTest(name = "A103 {0}")
+  @ParameterizedTest(name = "{0}")
   @MethodSource("faults")
   void oneFault(String name, Fault fault, String line, String fix) throws IOException {
     fault.in(folder);
@@ -265,7 +265,7 @@ class BrokenPackagesTest {
   }
 
   @Test
-  @DisplayName("A103 B29 a stage without its check, and a package without a way back")
+  @DisplayName("a stage without its check, and a package without a way back")
   void missing() throws IOException {
     Path config = folder.resolve("config.json");
     String good = Files.readString(config);

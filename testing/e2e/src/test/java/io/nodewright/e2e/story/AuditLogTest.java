@@ -36,7 +36,7 @@ class AuditLogTest {
   }
 
   @Test
-  @DisplayName("O13 a refused request is told with its path, and is no use of a grant")
+  @DisplayName("a refused request is told with its path, and is no use of a grant")
   void refused() throws IOException {
     AuditLog log = read(event(USER, "get", "", "secrets", "", 403));
     assertEquals(List.of("get /x"), log.refused());

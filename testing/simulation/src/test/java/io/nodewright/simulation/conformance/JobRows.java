@@ -42,9 +42,9 @@ final class JobRows {
           new Row("a failing Job is FailureTarget until its Pods are gone", JobRows::failureTarget),
           new Row("an interrupt is restarted in place until it succeeds", JobRows::restartsInPlace),
           new Row(
-              "JI6 a lowered backoffLimit ends a Job by its restarts", JobRows::endedByRestarts),
+              "a lowered backoffLimit ends a Job by its restarts", JobRows::endedByRestarts),
           new Row(
-              "JI7 with allowance 0 the first restart ends the Job", JobRows::endedByFirstRestart),
+              "with allowance 0 the first restart ends the Job", JobRows::endedByFirstRestart),
           new Row("Pods that the kubelet refuses spend the budget", JobRows::refused),
           new Row("suspending takes the Pods away and counts no failure", JobRows::suspend),
           new Row("resuming starts the clock anew", JobRows::resumeClock),

@@ -33,21 +33,21 @@ final class ServerRows {
 
   static final List<Row> ALL =
       List.of(
-          new Row("LW2 a JSON Patch whose test fails changes nothing: 422", ServerRows::testFails),
-          new Row("LW2 a JSON Patch may test that a key is absent", ServerRows::testAbsent),
-          new Row("LW2 a test below a map that is absent fails: 422", ServerRows::testBelowAbsent),
+          new Row("a JSON Patch whose test fails changes nothing: 422", ServerRows::testFails),
+          new Row("a JSON Patch may test that a key is absent", ServerRows::testAbsent),
+          new Row("a test below a map that is absent fails: 422", ServerRows::testBelowAbsent),
           new Row(
-              "LW2 removing what is not there fails (422), replacing it adds it",
+              "removing what is not there fails (422), replacing it adds it",
               ServerRows::removeMissing),
           new Row(
-              "LW2 a JSON Patch on an older resource version fails: 422", ServerRows::oldVersion),
-          new Row("LW2 a merge patch that names another UID is refused: 422", ServerRows::otherUid),
+              "a JSON Patch on an older resource version fails: 422", ServerRows::oldVersion),
+          new Row("a merge patch that names another UID is refused: 422", ServerRows::otherUid),
           new Row(
-              "LW2 a merge patch that names another version is a conflict: 409",
+              "a merge patch that names another version is a conflict: 409",
               ServerRows::otherVersion),
           new Row(
               "node conditions merge by type, and another UID is refused", ServerRows::conditions),
-          new Row("LW2 a patch that changes nothing makes no version", ServerRows::noChange),
+          new Row("a patch that changes nothing makes no version", ServerRows::noChange),
           new Row("a deletion that names another UID is a conflict: 409", ServerRows::deleteOther),
           new Row("a name that is taken: 409 AlreadyExists", ServerRows::taken),
           new Row("an object with a finalizer goes when the finalizer does", ServerRows::finalizer),

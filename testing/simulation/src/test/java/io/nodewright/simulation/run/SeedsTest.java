@@ -36,7 +36,7 @@ class SeedsTest {
   private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
   @Test
-  @DisplayName("LX1 LX2 LX4 LX7 LX9 LX10 LX11 LX12 LX13 LX15 LX16 never in a first slice of seeds")
+  @DisplayName("never in a first slice of seeds")
   void firstSlice() {
     assertEquals(List.of(), failing(Mix.ALL, FIRST, SLICE));
   }

@@ -57,14 +57,14 @@ class CertificatesTest {
   }
 
   @Test
-  @DisplayName("O11 two rotations with two replicas under constant load, without a failed write")
+  @DisplayName("two rotations with two replicas under constant load, without a failed write")
   void twoRotations() throws Exception {
     rotate(2, scaled(15));
   }
 
   @Test
   @Tag("slow")
-  @DisplayName("O11 ten rotations of certificates that live a minute, without a failed write")
+  @DisplayName("ten rotations of certificates that live a minute, without a failed write")
   void tenRotations() throws Exception {
     rotate(10, scaled(60));
   }
@@ -103,7 +103,7 @@ class CertificatesTest {
   }
 
   @Test
-  @DisplayName("O11 replicas are replaced one by one under constant load, without a failed write")
+  @DisplayName("replicas are replaced one by one under constant load, without a failed write")
   void rollingUpdate() throws Exception {
     cluster.install("nodewright", SERVICE);
     List<Replica> old =
@@ -129,7 +129,7 @@ class CertificatesTest {
   }
 
   @Test
-  @DisplayName("O11 a new Service name, a lost name or a broken Secret makes a new certificate")
+  @DisplayName("a new Service name, a lost name or a broken Secret makes a new certificate")
   void triggers() throws Exception {
     cluster.install("nodewright", SERVICE);
     Replica replica = cluster.start(LONG, CertificateSource.OPERATOR);
@@ -160,7 +160,7 @@ class CertificatesTest {
   }
 
   @Test
-  @DisplayName("O11 after an outage of the API server certificates are looked after as before")
+  @DisplayName("after an outage of the API server certificates are looked after as before")
   void outage() throws Exception {
     cluster.install("nodewright", SERVICE);
     Replica replica = cluster.start(LONG, CertificateSource.OPERATOR);
@@ -180,7 +180,7 @@ class CertificatesTest {
   }
 
   @Test
-  @DisplayName("O10 a replica is not ready before the API server trusts what it serves")
+  @DisplayName("a replica is not ready before the API server trusts what it serves")
   void readiness() throws Exception {
     cluster.install("nodewright", SERVICE);
     Replica replica = cluster.start(LONG, CertificateSource.EXTERNAL);
@@ -207,7 +207,7 @@ class CertificatesTest {
   }
 
   @Test
-  @DisplayName("O12 every entry of ours is trusted, and no foreign one is touched")
+  @DisplayName("every entry of ours is trusted, and no foreign one is touched")
   void foreignConfigurations() throws Exception {
     cluster.install("nodewright", SERVICE);
     cluster.install("other", "other-service");
@@ -226,7 +226,7 @@ class CertificatesTest {
   }
 
   @Test
-  @DisplayName("O9 a replica that nobody calls, beside another Service, makes no certificate")
+  @DisplayName("a replica that nobody calls, beside another Service, makes no certificate")
   void nobodyCallsUs() throws Exception {
     cluster.install("nodewright", "renamed-service");
     Replica replica = cluster.start(LONG, CertificateSource.OPERATOR);

@@ -39,7 +39,7 @@ class OperatorWebhooksTest {
   }
 
   @Test
-  @DisplayName("O8 a replica makes its certificate and is ready while another one leads")
+  @DisplayName("a replica makes its certificate and is ready while another one leads")
   void withoutTheLease() throws Exception {
     cluster
         .client()

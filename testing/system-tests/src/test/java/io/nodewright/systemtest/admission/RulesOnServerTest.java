@@ -104,7 +104,7 @@ class RulesOnServerTest {
   }
 
   @Test
-  @DisplayName("V36 a policy that a NodeWright names is not deleted; nobody's is")
+  @DisplayName("a policy that a NodeWright names is not deleted; nobody's is")
   void deletionOfAPolicy() {
     cluster.sandbox().apply(policy("named", "default: {budget: {count: 1}}"));
     cluster.sandbox().apply(nodeWright("user", "deploymentPolicy: named"));

@@ -30,7 +30,7 @@ class ChartGrantsTest {
   }
 
   @ParameterizedTest(
-      name = "O13 O14 O21 with {0} the chart grants what the operator needs, and no more")
+      name = "with {0} the chart grants what the operator needs, and no more")
   @ValueSource(
       strings = {
         "nameOverride=nodewright",

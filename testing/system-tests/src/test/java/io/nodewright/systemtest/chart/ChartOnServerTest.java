@@ -55,7 +55,7 @@ class ChartOnServerTest {
     folder.close();
   }
 
-  @ParameterizedTest(name = "O1 the API server takes the chart with {0}")
+  @ParameterizedTest(name = "the API server takes the chart with {0}")
   @CsvSource({
     "useHostNetwork=true",
     "controllerManager.podDisruptionBudget.minAvailable=0",
@@ -73,7 +73,7 @@ class ChartOnServerTest {
     assertEquals(0, result.status(), result.out());
   }
 
-  @ParameterizedTest(name = "O13 O14 may the operator {0} {1} in {2}: {3}")
+  @ParameterizedTest(name = "may the operator {0} {1} in {2}: {3}")
   @CsvSource({
     "get, secrets/webhook-cert, nodewright, yes",
     "get, secrets/other, nodewright, no",

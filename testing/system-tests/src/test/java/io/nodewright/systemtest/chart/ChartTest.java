@@ -54,7 +54,7 @@ class ChartTest {
   }
 
   /// O1.
-  @ParameterizedTest(name = "O1 release {0} with {1}")
+  @ParameterizedTest(name = "release {0} with {1}")
   @CsvSource({
     "nodewright, '', nodewright",
     "nodes, '', nodes-nodewright",
@@ -267,7 +267,7 @@ class ChartTest {
             "prometheus"));
   }
 
-  @ParameterizedTest(name = "O2 {0} reaches {2}")
+  @ParameterizedTest(name = "{0} reaches {2}")
   @MethodSource("values")
   void reaches(String value, String kind, String pointer, String expected) throws IOException {
     List<String> found = found(kind, pointer, "--set=" + value);
@@ -280,7 +280,7 @@ class ChartTest {
     }
   }
 
-  @ParameterizedTest(name = "O2 {0} is {1} by default")
+  @ParameterizedTest(name = "{0} is {1} by default")
   @CsvSource({
     "NAMESPACE, nodewright",
     "LEADER_ELECTION, true",
@@ -335,7 +335,7 @@ class ChartTest {
         Arguments.of("ns", "webhook.removalImage=alpine/kubectl", "webhook.removalImage"));
   }
 
-  @ParameterizedTest(name = "O3 in {0} with {1}")
+  @ParameterizedTest(name = "in {0} with {1}")
   @MethodSource("refusals")
   void refuses(String namespace, String value, String named) throws IOException {
     Helm.Result result =
@@ -345,7 +345,7 @@ class ChartTest {
     assertTrue(result.err().contains(named), () -> named + " is not named in: " + result.err());
   }
 
-  @ParameterizedTest(name = "O34 {0} nodes and {1} packages: {2} {3} {4} {5}")
+  @ParameterizedTest(name = "{0} nodes and {1} packages: {2} {3} {4} {5}")
   @CsvSource({
     "1, 1, 256Mi, 512Mi, 500m, 1000m",
     "500, 4, 256Mi, 512Mi, 525m, 1050m",
@@ -366,7 +366,7 @@ class ChartTest {
 
   /// YAML takes a name of digits for a number unless it is quoted, and the API server refuses it.
   @Test
-  @DisplayName("O2 names that look like numbers stay names")
+  @DisplayName("names that look like numbers stay names")
   void namesOfDigits() throws IOException {
     List<JsonNode> objects =
         helm.objects(
@@ -404,7 +404,7 @@ class ChartTest {
   }
 
   @Test
-  @DisplayName("O2 a node port of the metrics Service is kept")
+  @DisplayName("a node port of the metrics Service is kept")
   void nodePort() throws IOException {
     String values =
         "--set=metricsService.type=NodePort,metricsService.ports[0].name=m,metricsService.ports[0].port=1";
@@ -414,7 +414,7 @@ class ChartTest {
   }
 
   /// What is set replaces only that; what is empty switches it off.
-  @ParameterizedTest(name = "O15 limitRange: {0}")
+  @ParameterizedTest(name = "limitRange: {0}")
   @CsvSource(
       delimiter = '|',
       nullValues = "none",
@@ -444,7 +444,7 @@ class ChartTest {
   }
 
   @Test
-  @DisplayName("O15 without a word there is a LimitRange")
+  @DisplayName("without a word there is a LimitRange")
   void limitRangeByDefault() throws IOException {
     String limits = "/spec/limits/0";
     assertEquals(List.of("500m"), found("LimitRange", limits + "/default/cpu"));
@@ -454,7 +454,7 @@ class ChartTest {
   }
 
   @Test
-  @DisplayName("O43 the ports of probes, container and Service move together")
+  @DisplayName("the ports of probes, container and Service move together")
   void portsMoveTogether() throws IOException {
     String values =
         "--set=controllerManager.manager.env.metricsPort=:9000,"
@@ -468,7 +468,7 @@ class ChartTest {
   }
 
   @Test
-  @DisplayName("O42 one container without rights")
+  @DisplayName("one container without rights")
   void oneContainerWithoutRights() throws IOException {
     assertEquals(List.of(), found(pod(), pod("/containers/1/name")));
     assertEquals(List.of("true"), found(pod(), pod("/securityContext/runAsNonRoot")));

@@ -96,7 +96,7 @@ class HooksTest {
 
   @Test
   @Order(1)
-  @DisplayName("O32 an upgrade leaves a Deployment that selects the same")
+  @DisplayName("an upgrade leaves a Deployment that selects the same")
   void sameSelector() throws IOException {
     String before = deployment().getMetadata().getUid();
     helm("upgrade", Helm.CHART.toString());
@@ -105,7 +105,7 @@ class HooksTest {
 
   @Test
   @Order(2)
-  @DisplayName("O32 an upgrade makes room where the Deployment selects otherwise")
+  @DisplayName("an upgrade makes room where the Deployment selects otherwise")
   void otherSelector() throws IOException {
     String before =
         replaced(
@@ -128,7 +128,7 @@ class HooksTest {
 
   @Test
   @Order(3)
-  @DisplayName("O32 an upgrade makes room where the Deployment does not know the webhooks' Service")
+  @DisplayName("an upgrade makes room where the Deployment does not know the webhooks' Service")
   void olderThanTheServiceName() throws IOException {
     Deployment older = deployment();
     older
@@ -147,7 +147,7 @@ class HooksTest {
   @Test
   @Order(4)
   @DisplayName(
-      "O33 a rollback across a rename of the Service ends ready, with all resources intact")
+      "a rollback across a rename of the Service ends ready, with all resources intact")
   void rollback() throws IOException {
     String uid = nodeWright().getMetadata().getUid();
     String revision = revision();
@@ -188,7 +188,7 @@ class HooksTest {
   @Test
   @Order(6)
   @DisplayName(
-      "O38 at its deadline the clean-up fails the uninstall, and says what is held and by whom")
+      "at its deadline the clean-up fails the uninstall, and says what is held and by whom")
   void deadline() throws IOException {
     helm("upgrade", Helm.CHART.toString(), "--set=cleanup.jobTimeoutSeconds=20");
     hooks.makeAvailable(NAMESPACE, NAME);
@@ -211,7 +211,7 @@ class HooksTest {
 
   @Test
   @Order(7)
-  @DisplayName("O37 O39 an uninstall removes NodeWrights, then policies, under the hooks' accounts")
+  @DisplayName("an uninstall removes NodeWrights, then policies, under the hooks' accounts")
   void uninstall() throws IOException {
     sandbox
         .client()

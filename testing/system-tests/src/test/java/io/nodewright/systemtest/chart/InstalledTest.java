@@ -112,7 +112,7 @@ class InstalledTest {
   @Test
   @Order(1)
   @DisplayName(
-      "O13 O21 a rollout with webhooks, drain and interrupt needs no right beyond the chart's")
+      "a rollout with webhooks, drain and interrupt needs no right beyond the chart's")
   void nothingIsForbidden() {
     assertTrue(installed.audit().count() > 100, "hardly any request was seen");
     assertEquals(List.of(), installed.audit().forbidden());
@@ -133,14 +133,14 @@ class InstalledTest {
   @Test
   @Order(1)
   @DisplayName(
-      "O20 each transition has its event once, on node and NodeWright, and there are no others")
+      "each transition has its event once, on node and NodeWright, and there are no others")
   void events() {
     assertEquals(EVENTS, toldOfTheFirst);
   }
 
   @Test
   @Order(1)
-  @DisplayName("O41 each package pod has the pull secret and no token of an account")
+  @DisplayName("each package pod has the pull secret and no token of an account")
   void podsHaveThePullSecret() {
     List<Pod> pods = pods("nodewright");
     assertFalse(pods.isEmpty());
@@ -154,7 +154,7 @@ class InstalledTest {
 
   @Test
   @Order(1)
-  @DisplayName("O15 a stage has the LimitRange's resources, an interrupt those of INTERRUPT_MEMORY")
+  @DisplayName("a stage has the LimitRange's resources, an interrupt those of INTERRUPT_MEMORY")
   void resourcesAreThoseOfTheNamespace() {
     assertEquals(
         Map.of(
@@ -166,7 +166,7 @@ class InstalledTest {
   @Test
   @Order(2)
   @DisplayName(
-      "O22 for longer than the idle interval a finished fleet is neither written nor told of")
+      "for longer than the idle interval a finished fleet is neither written nor told of")
   void quiet() {
     quietFor(Duration.ofSeconds(75));
   }
@@ -174,7 +174,7 @@ class InstalledTest {
   @Test
   @Order(2)
   @Tag("slow")
-  @DisplayName("O22 for ten minutes a finished fleet is neither written nor told of")
+  @DisplayName("for ten minutes a finished fleet is neither written nor told of")
   void quietForTenMinutes() {
     quietFor(Duration.ofMinutes(10));
   }
@@ -191,7 +191,7 @@ class InstalledTest {
     assertEquals(lines, installed.lines("info").size(), installed.log());
   }
 
-  @ParameterizedTest(name = "O40 in namespace {0} it works as in any other")
+  @ParameterizedTest(name = "in namespace {0} it works as in any other")
   @Order(3)
   @ValueSource(strings = {"skyhook", "third"})
   void worksAlike(String namespace) throws IOException {

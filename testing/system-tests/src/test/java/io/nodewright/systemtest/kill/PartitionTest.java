@@ -71,7 +71,7 @@ class PartitionTest {
 
   @Test
   @DisplayName(
-      "O7 a leader that cannot renew begins no write after its deadline, and none when it is back")
+      "a leader that cannot renew begins no write after its deadline, and none when it is back")
   void fenced() throws IOException {
     Path kubeconfig = Files.writeString(folder.resolve("proxied-kubeconfig"), proxy.kubeconfig());
     try (OperatorProcess old =

@@ -49,7 +49,7 @@ class LoadTest {
       """;
 
   @Test
-  @DisplayName("O35 1,000 nodes with four packages: the memory stays within the chart's limit")
+  @DisplayName("1,000 nodes with four packages: the memory stays within the chart's limit")
   void load() throws Exception {
     try (TestFolder folder = new TestFolder();
         Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder.path()).withHollowNodes(NODES))) {

@@ -52,7 +52,7 @@ class OperatorMetricsTest {
   }
 
   @Test
-  @DisplayName("O18 O19 an account reads once its role is bound, and sees a NodeWright come and go")
+  @DisplayName("an account reads once its role is bound, and sees a NodeWright come and go")
   void scraped() throws Exception {
     sandbox.installKinds();
     String token = Reader.token(sandbox);

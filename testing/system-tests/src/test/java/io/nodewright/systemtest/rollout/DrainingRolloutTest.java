@@ -47,7 +47,7 @@ class DrainingRolloutTest {
       """;
 
   @Test
-  @DisplayName("I6 I57 I73 twenty nodes reboot under a workload that never falls below its budget")
+  @DisplayName("twenty nodes reboot under a workload that never falls below its budget")
   void twentyNodesRebootUnderAWorkload() throws IOException {
     try (Cluster cluster =
         new Cluster(options -> options.withNodes(NODES).withWorkloads(), Map.of())) {

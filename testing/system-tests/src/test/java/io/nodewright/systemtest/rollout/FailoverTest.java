@@ -49,7 +49,7 @@ class FailoverTest {
 
   @Test
   @DisplayName(
-      "O6 O44 killed once and replaced once during a rollout: work moves, no stage is lost or doubled")
+      "killed once and replaced once during a rollout: work moves, no stage is lost or doubled")
   void killedAndReplaced() throws IOException {
     drill(10, 2, 3);
   }
@@ -57,14 +57,14 @@ class FailoverTest {
   @Test
   @Tag("slow")
   @DisplayName(
-      "O6 O44 ended twenty times during a rollout of fifty nodes: no stage is lost or doubled")
+      "ended twenty times during a rollout of fifty nodes: no stage is lost or doubled")
   void endedTwentyTimes() throws IOException {
     drill(50, 20, 2);
   }
 
   @Test
   @Tag("slow")
-  @DisplayName("O7 an API server that is away for a minute ends no process and loses no stage")
+  @DisplayName("an API server that is away for a minute ends no process and loses no stage")
   void outageOfAMinute() throws IOException {
     StepCounts counts = new StepCounts(Duration.ofMillis(300));
     try (Replicas replicas = new Replicas(10, counts)) {

@@ -57,7 +57,7 @@ class InterruptFaultsTest {
   }
 
   @Test
-  @DisplayName("I62 a unit that does not exist ends the interrupt after its restarts, and is named")
+  @DisplayName("a unit that does not exist ends the interrupt after its restarts, and is named")
   void aMissingUnitIsNamed() throws IOException {
     cluster.awaitNode("units", "node-0", Status.ERRORING);
 
@@ -75,7 +75,7 @@ class InterruptFaultsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("I60 a reboot that never takes effect ends at its deadline, and keeps its slot")
+  @DisplayName("a reboot that never takes effect ends at its deadline, and keeps its slot")
   void aRebootWithoutEffectEndsAtItsDeadline() throws IOException {
     cluster.sandbox().node("node-1").ignoreReboots();
     cluster.apply(nodeWright("ignored", "{type: reboot}", STAGE_TIMEOUT.toSeconds() + "s"));

@@ -38,7 +38,7 @@ class InterruptTest {
 
   @Test
   @DisplayName(
-      "I2 I10 I22 I33 I41 L10 a guarded workload leaves by its budget, then the node is given back")
+      "a guarded workload leaves by its budget, then the node is given back")
   void aWholeInterrupt() throws IOException {
     try (Cluster cluster = new Cluster(options -> options.withNodes(2), Map.of())) {
       cluster.sample("motd", "1.0.0");

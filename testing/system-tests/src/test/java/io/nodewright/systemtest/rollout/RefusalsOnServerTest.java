@@ -58,34 +58,34 @@ class RefusalsOnServerTest {
   static Stream<Arguments> answers() {
     return Stream.of(
         arguments(
-            "LW2 a test that fails",
+            "a test that fails",
             PatchType.JSON,
             """
             [{"op":"test","path":"/data/a","value":"other"},
              {"op":"replace","path":"/data/a","value":"new"}]""",
             Failure.Kind.PRECONDITION),
         arguments(
-            "LW2 a test below a map that is not there",
+            "a test below a map that is not there",
             PatchType.JSON,
             """
             [{"op":"test","path":"/metadata/annotations/k","value":null},
              {"op":"replace","path":"/data/a","value":"new"}]""",
             Failure.Kind.PRECONDITION),
         arguments(
-            "LW2 another UID",
+            "another UID",
             PatchType.JSON_MERGE,
             """
             {"metadata":{"uid":"1d5d4d2c-0000-4000-8000-000000000000"},"data":{"a":"new"}}""",
             Failure.Kind.PRECONDITION),
         arguments(
-            "RE4 an object that is not valid then, by a JSON Patch whose test holds",
+            "an object that is not valid then, by a JSON Patch whose test holds",
             PatchType.JSON,
             """
             [{"op":"test","path":"/data/a","value":"old"},
              {"op":"add","path":"/metadata/labels","value":{"k":"no label"}}]""",
             Failure.Kind.REFUSED),
         arguments(
-            "RE4 an object that is not valid then, by a merge patch",
+            "an object that is not valid then, by a merge patch",
             PatchType.JSON_MERGE,
             """
             {"data":{"no/key":"new"}}""",

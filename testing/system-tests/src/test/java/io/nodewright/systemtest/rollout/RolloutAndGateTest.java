@@ -70,7 +70,7 @@ class RolloutAndGateTest {
   }
 
   @Test
-  @DisplayName("R38 R42 a canary that fails stops the rollout, and a new version lets it go on")
+  @DisplayName("a canary that fails stops the rollout, and a new version lets it go on")
   void canary() {
     cluster.apply(
         """
@@ -116,7 +116,7 @@ class RolloutAndGateTest {
 
   @Test
   @DisplayName(
-      "R77 R82 a node that joins is gated first, and opened when its packages are complete")
+      "a node that joins is gated first, and opened when its packages are complete")
   void joiningNode() {
     Node before = cluster.client().nodes().withName("node-3").require();
     cluster.client().nodes().withName("node-3").delete();
@@ -144,7 +144,7 @@ class RolloutAndGateTest {
   }
 
   @Test
-  @DisplayName("R68 an unfinished sequencing: all holds later NodeWrights on every node")
+  @DisplayName("an unfinished sequencing: all holds later NodeWrights on every node")
   void sequencingAll() throws IOException {
     cluster.apply(nodeWright("first", "waiting", "{priority: 10, sequencing: all}", "order"));
     cluster.awaitNode("first", "node-4", Status.COMPLETE);
@@ -165,7 +165,7 @@ class RolloutAndGateTest {
   }
 
   @Test
-  @DisplayName("R84 RE4 a gate that is refused is told, the node stays out, and it is tried again")
+  @DisplayName("a gate that is refused is told, the node stays out, and it is tried again")
   void refusedGate() {
     cluster.apply(
         """
