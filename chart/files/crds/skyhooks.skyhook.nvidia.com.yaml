@@ -737,6 +737,37 @@ spec:
                     - paused
                     - in_progress
                     - erroring
+                waits:
+                  description: "Why nodes are held: one entry for each reason that is not routine, most severe first."
+                  items:
+                    properties:
+                      message:
+                        description: Cause of that node's wait.
+                        type: string
+                      node:
+                        description: "First node, by name, that has this reason."
+                        type: string
+                      nodeCount:
+                        description: Number of nodes for which this is the most severe reason.
+                        format: int32
+                        type: integer
+                      packageName:
+                        description: Package that waits on that node. Omitted if the whole node waits.
+                        type: string
+                      reason:
+                        description: "Wait reason, such as Paused or DrainBlocked."
+                        type: string
+                      remedy:
+                        description: What ends the wait. Omitted if it ends by itself.
+                        type: string
+                      since:
+                        description: When that node began to wait.
+                        type: string
+                        format: date-time
+                    type: object
+                  type: array
+                  maxItems: 64
+                  x-kubernetes-list-type: atomic
               type: object
               description: Progress of the rollout as observed by the operator.
             apiVersion:

@@ -106,8 +106,12 @@ schema:
     - at: [status.nodeState.*.*.state]
       add: {enum: [complete, in_progress, skipped, erroring, unknown]}
 
-    - at: [status.nodePriority.*]
+    - at: [status.nodePriority.*, "status.waits[].since"]
       add: {format: date-time}
+
+    # There is at most one entry for each wait reason.
+    - at: [status.waits]
+      add: {maxItems: 64, x-kubernetes-list-type: atomic}
 
     - at: [status.conditions]
       add:

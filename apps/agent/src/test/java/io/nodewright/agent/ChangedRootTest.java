@@ -54,8 +54,7 @@ class ChangedRootTest {
   }
 
   @Test
-  @DisplayName(
-      "an on-host step sees the host, a step in the container sees the agent's files")
+  @DisplayName("an on-host step sees the host, a step in the container sees the agent's files")
   void onHostAndInContainer() throws IOException {
     host.write("/etc/only-on-host", "");
     String script =
@@ -101,8 +100,7 @@ class ChangedRootTest {
   }
 
   @Test
-  @DisplayName(
-      "stdin is empty though the host has no /dev/null, and no descriptor is inherited")
+  @DisplayName("stdin is empty though the host has no /dev/null, and no descriptor is inherited")
   void descriptors() throws IOException {
     assertEquals("end\n", printed(aStep("a.sh"), "cat && echo end"));
   }

@@ -22,8 +22,7 @@ class CommandLineTest {
     return Stream.of(
         arguments("no arguments", List.of(), "2, 3 or 4 arguments are needed, not 0"),
         arguments("one argument", List.of("apply"), "arguments are needed, not 1"),
-        arguments(
-            "five arguments", List.of("apply", "/a", "/b", "", ""), "are needed, not 5"),
+        arguments("five arguments", List.of("apply", "/a", "/b", "", ""), "are needed, not 5"),
         arguments("--version x", List.of("--version", "x"), "--version takes no arguments"),
         arguments("an unknown word alone", List.of("overhaul"), "are needed, not 1"),
         arguments(

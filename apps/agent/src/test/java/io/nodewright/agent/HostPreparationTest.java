@@ -134,9 +134,7 @@ class HostPreparationTest {
             List.of("/etc/passwd"),
             "expected config file \"/etc/passwd\" leads out of configmaps"),
         arguments(
-            "a directory",
-            List.of("dir"),
-            "expected config file \"dir\" is not a regular file"),
+            "a directory", List.of("dir"), "expected config file \"dir\" is not a regular file"),
         arguments(
             "all problems in one message",
             List.of("/x", "dir", "a"),

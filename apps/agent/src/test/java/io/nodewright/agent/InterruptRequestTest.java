@@ -68,9 +68,7 @@ class InterruptRequestTest {
   static Stream<Arguments> read() {
     return Stream.of(
         arguments(
-            "node_restart",
-            "eyJ0eXBlIjoibm9kZV9yZXN0YXJ0In0=",
-            new InterruptRequest.NodeRestart()),
+            "node_restart", "eyJ0eXBlIjoibm9kZV9yZXN0YXJ0In0=", new InterruptRequest.NodeRestart()),
         arguments(
             "service_restart",
             "eyJ0eXBlIjoic2VydmljZV9yZXN0YXJ0Iiwic2VydmljZXMiOlsiY29udGFpbmVyZCIsImt1YmVsZXQiXX0=",

@@ -178,8 +178,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName(
-      "log clean-up fails after success: the marker is there, the second run skips")
+  @DisplayName("log clean-up fails after success: the marker is there, the second run skips")
   void cleanUpFails() throws IOException {
     // The step turns the log directory into a link, through which nothing is removed.
     host.script(

@@ -48,8 +48,7 @@ class ManifestTest {
         arguments("an array", "[]", FIT + "object expected"),
         arguments("null", "null", FIT + "object expected"),
         arguments("over 1 MiB", " ".repeat(1 << 20) + "{}", "config.json: too large"),
-        arguments(
-            "65 levels", "[".repeat(65) + "]".repeat(65), "config.json: nested too deeply"));
+        arguments("65 levels", "[".repeat(65) + "]".repeat(65), "config.json: nested too deeply"));
   }
 
   static Stream<Arguments> refusedDocuments() {
@@ -95,10 +94,7 @@ class ManifestTest {
             anApplyPackage().with("package_name", "\"..\""),
             "package_name \"..\" is not a single path component"),
         top("no modes", aPackage(), "config.json: modes: no mode has a step"),
-        top(
-            "only empty arrays",
-            aPackage().with("modes", "{\"apply\": []}"),
-            "no mode has a step"),
+        top("only empty arrays", aPackage().with("modes", "{\"apply\": []}"), "no mode has a step"),
         top(
             "only check modes",
             aPackage().steps("post-interrupt-check", aCheck()),
@@ -201,9 +197,7 @@ class ManifestTest {
             aStep("../x"),
             "config.json: step path \"../x\" leads out of skyhook_dir"),
         step(
-            "path is absolute",
-            aStep("/bin/sh"),
-            "step path \"/bin/sh\" leads out of skyhook_dir"),
+            "path is absolute", aStep("/bin/sh"), "step path \"/bin/sh\" leads out of skyhook_dir"),
         step("path is empty", aStep(""), "step path \"\" leads out of skyhook_dir"),
         step(
             "path goes down and climbs",

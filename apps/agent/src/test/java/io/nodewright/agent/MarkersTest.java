@@ -257,8 +257,7 @@ class MarkersTest {
         arguments("flags is a link", TestHost.STATE + "/flags", "apply"),
         arguments("a marker is a link", LEGACY, "apply"),
         arguments("history is a link", TestHost.STATE + "/history", "apply-check"),
-        arguments(
-            "the ledger is a link", TestHost.STATE + "/history/tuning.json", "apply-check"),
+        arguments("the ledger is a link", TestHost.STATE + "/history/tuning.json", "apply-check"),
         arguments("a log directory is a link", TestHost.LOGS + "/tuning", "apply"));
   }
 
@@ -304,8 +303,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName(
-      "a step that is done but cannot be recorded fails the run and leaves no half marker")
+  @DisplayName("a step that is done but cannot be recorded fails the run and leaves no half marker")
   void cannotBeRecorded() throws IOException {
     // The step itself takes the fingerprint marker's place, after the agent looked for it.
     String flag = "$SKYHOOK_DIR/../flags/tuning/1.1.6";

@@ -130,8 +130,7 @@ class OverlayTest {
   }
 
   @Test
-  @DisplayName(
-      "a root_dir that cannot be copied changes nothing: cycle, dangling link, fifo, file")
+  @DisplayName("a root_dir that cannot be copied changes nothing: cycle, dangling link, fifo, file")
   void badOverlay() throws IOException, InterruptedException {
     host.write(ROOT_DIR + "/etc/a", "never copied");
     Path bad = host.path(ROOT_DIR + "/etc/z");

@@ -88,8 +88,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName(
-      "SIGTERM during step 1 of 2: step 1 ends and is marked, step 2 does not start")
+  @DisplayName("SIGTERM during step 1 of 2: step 1 ends and is marked, step 2 does not start")
   void stopDuringFirst() throws IOException, InterruptedException {
     twoSteps();
     host.config(

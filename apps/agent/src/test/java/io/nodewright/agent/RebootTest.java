@@ -142,8 +142,7 @@ class RebootTest {
     assertEquals("boot-id:A\n", host.read(PENDING));
   }
 
-  @ParameterizedTest(
-      name = "a pending marker that reads \"{0}\": warned, replaced, rebooted")
+  @ParameterizedTest(name = "a pending marker that reads \"{0}\": warned, replaced, rebooted")
   @MethodSource("unreadable")
   void unreadableMarker(String content) throws IOException {
     host.write(PENDING, content);

@@ -146,8 +146,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName(
-      "a package with config steps only: apply and its check are no-ops, history records")
+  @DisplayName("a package with config steps only: apply and its check are no-ops, history records")
   void configOnly() throws IOException {
     host.config(
         aPackage().steps("config", aStep("a.sh")).steps("config-check", aStep("a_check.sh")));
@@ -195,8 +194,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName(
-      "two packages in parallel: each exits by its own checks, shared files are whole")
+  @DisplayName("two packages in parallel: each exits by its own checks, shared files are whole")
   void inParallel() throws IOException, ExecutionException, InterruptedException {
     TestHost other = new TestHost(directory, "/var/lib/skyhook/demo/other-1.0.0-u-3");
     other.set("SKYHOOK_RESOURCE_ID", "demo-u-3_other_1.0.0");
@@ -237,8 +235,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName(
-      "a failed step: one ERROR line with stage, step, code and log, also for the kubelet")
+  @DisplayName("a failed step: one ERROR line with stage, step, code and log, also for the kubelet")
   void failedStep() throws IOException {
     Files.writeString(host.container.terminationLog(), "x".repeat(5000));
     host.script("b.sh", "exit 9");

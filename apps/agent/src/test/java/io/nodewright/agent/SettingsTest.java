@@ -37,9 +37,7 @@ class SettingsTest {
         arguments("empty package", "a__1", form),
         arguments("empty version", "a_p_", form),
         arguments(
-            "a package that climbs",
-            "a_../x_1",
-            "package \"../x\" is not a single path component"),
+            "a package that climbs", "a_../x_1", "package \"../x\" is not a single path component"),
         arguments(
             "a version that climbs", "a_p_..", "version \"..\" is not a single path component"));
   }
@@ -166,8 +164,7 @@ class SettingsTest {
             Map.of(),
             "JDK_AOT_VM_OPTIONS",
             ""),
-        arguments(
-            "the marks themselves: absent", image, Map.of(), "NODEWRIGHT_AGENT_OWN_ENV", ""),
+        arguments("the marks themselves: absent", image, Map.of(), "NODEWRIGHT_AGENT_OWN_ENV", ""),
         arguments(
             "PATH without the product's directories",
             Map.of("PATH", "/opt/java/bin:/usr/bin:/opt/java"),

@@ -46,10 +46,8 @@ class StepResultTest {
     return Stream.of(
         arguments("code 3 of 0, 3", "0, 3", "exit 3", 0, ""),
         arguments("code 77 of 0, 1", "0, 1", "exit 77", 1, "exit_code=\"77\""),
-        arguments(
-            "SIGTERM though 143 is listed", "143", "kill -TERM $$", 1, "signal=\"SIGTERM\""),
-        arguments(
-            "SIGKILL though 137 is listed", "137", "kill -KILL $$", 1, "signal=\"SIGKILL\""),
+        arguments("SIGTERM though 143 is listed", "143", "kill -TERM $$", 1, "signal=\"SIGTERM\""),
+        arguments("SIGKILL though 137 is listed", "137", "kill -KILL $$", 1, "signal=\"SIGKILL\""),
         arguments("exit 143 when listed", "143", "exit 143", 0, ""),
         arguments("code 0 when not listed", "3", "exit 0", 1, "exit_code=\"0\""));
   }
@@ -81,8 +79,7 @@ class StepResultTest {
   }
 
   @Test
-  @DisplayName(
-      "a process left behind with closed output is not waited for and not warned about")
+  @DisplayName("a process left behind with closed output is not waited for and not warned about")
   void detachedProcess() throws IOException {
     Ran ran = apply(aStep("a.sh"), "sleep 60 > /dev/null 2>&1 & echo $!");
 

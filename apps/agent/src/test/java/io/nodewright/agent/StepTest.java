@@ -158,8 +158,7 @@ class StepTest {
     return Stream.of(
         arguments("a set but empty variable", "env:A", Map.of("A", ""), "<>"),
         arguments("env: not at the beginning", "x-env:B", Map.of("B", "b"), "<x-env:B>"),
-        arguments(
-            "a value with blanks is one argument", "env:A", Map.of("A", "1 2 *"), "<1 2 *>"));
+        arguments("a value with blanks is one argument", "env:A", Map.of("A", "1 2 *"), "<1 2 *>"));
   }
 
   @ParameterizedTest(name = "{0}")

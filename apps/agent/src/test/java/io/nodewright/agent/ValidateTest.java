@@ -100,8 +100,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName(
-      "beside a schema error files and rules are looked at, as far as they can be known")
+  @DisplayName("beside a schema error files and rules are looked at, as far as they can be known")
   void allBesideASchemaError() throws IOException {
     Files.writeString(host.step("a.sh"), "echo x\n");
     host.config(
@@ -166,8 +165,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName(
-      "a doubled key is an error here, and what follows is looked at all the same")
+  @DisplayName("a doubled key is an error here, and what follows is looked at all the same")
   void doubledKey() throws IOException {
     String json = anApplyPackage().json().replace("\"modes\"", "\"modes\": {}, \"modes\"");
     host.config(json);
@@ -186,8 +184,7 @@ class ValidateTest {
 
   static Stream<Arguments> warnings() {
     return Stream.of(
-        arguments(
-            "unknown field", anApplyPackage().with("on-host", "1"), "/on-host: unkn"),
+        arguments("unknown field", anApplyPackage().with("on-host", "1"), "/on-host: unkn"),
         arguments(
             "code out of range",
             aPackage().steps("apply", aStep("a.sh").codes("0, 256")).steps("apply-check", aCheck()),

@@ -61,8 +61,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName(
-      "a question takes y and yes alone; declined is exit 0, no answer is CE9 and exit 1")
+  @DisplayName("a question takes y and yes alone; declined is exit 0, no answer is CE9 and exit 1")
   void questions() {
     String preview =
         """
@@ -120,8 +119,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName(
-      "JSON and YAML parse with warnings present; an empty table is one line on stderr")
+  @DisplayName("JSON and YAML parse with warnings present; an empty table is one line on stderr")
   void documents() {
     assertEquals("[]\n", cluster.run("node", "status", "-o", "json").out());
     assertEquals("No resources found.\n", cluster.run("node", "status").err());

@@ -98,8 +98,7 @@ class CredentialsTest {
   }
 
   @Test
-  @DisplayName(
-      "a credential plugin that fails or is not there is one line, and nothing is asked")
+  @DisplayName("a credential plugin that fails or is not there is one line, and nothing is asked")
   void noPlugin() throws IOException {
     String named = "Error: user \"u\": credential plugin \"./plugin\" ";
     String hint = ",\"installHint\":\"get it from\\nexample.org\\n\"";

@@ -58,7 +58,7 @@ class LargeDashboardTest {
   }
 
   private static void populate(Sandbox sandbox) throws IOException {
-    sandbox.installKinds();
+    sandbox.installCrds();
     // It would mark every node unreachable, since none has a kubelet.
     long controllers =
         Objects.requireNonNull(sandbox.controlPlane().processes().get("kube-controller-manager"));

@@ -43,7 +43,7 @@ final class LiveCluster implements AutoCloseable {
     try {
       folder = Files.createTempDirectory("cli-live");
       sandbox = Sandbox.start(options.apply(SandboxOptions.in(folder)));
-      sandbox.installKinds();
+      sandbox.installCrds();
       sandbox.images().addAgent(AGENT);
       operator = OperatorProcess.start(sandbox, AGENT, Map.of());
       sandbox.apply(DEPLOYMENT);

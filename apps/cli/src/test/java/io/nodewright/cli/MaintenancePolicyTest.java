@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.sandbox.ChartRelease;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
@@ -55,7 +55,7 @@ class MaintenancePolicyTest extends PolicySandbox {
     reboot("no-crd", "no-crd", 1);
     awaitComplete("no-crd");
     assertContains(Files.readString(operator.log()), "MaintenancePolicies cannot be listed");
-    sandbox.installKinds();
+    sandbox.installCrds();
   }
 
   @Test
@@ -174,7 +174,7 @@ class MaintenancePolicyTest extends PolicySandbox {
 
     @Override
     public void eventReceived(Watcher.Action action, Node node) {
-      if (!Absent.flag(node.getSpec().getUnschedulable(), false)) {
+      if (!NullDefaults.flag(node.getSpec().getUnschedulable(), false)) {
         cordoned.remove(node.getMetadata().getName());
       } else if (cordoned.add(node.getMetadata().getName())) {
         concurrent.add(cordoned.size());

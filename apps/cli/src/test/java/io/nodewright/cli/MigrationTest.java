@@ -12,7 +12,7 @@ import io.nodewright.api.legacy.Conversion;
 import io.nodewright.api.legacy.LegacyKeys;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.MigrationHold;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,7 +119,7 @@ class MigrationTest {
                         .map(Node::getSpec)
                         .anyMatch(
                             spec ->
-                                Absent.flag(spec.getUnschedulable(), false)
+                                NullDefaults.flag(spec.getUnschedulable(), false)
                                     || !spec.getTaints().isEmpty()));
     cluster.kubectl("delete skyhook rolling --timeout=2m");
     cluster.await("tuning", CONDITIONS, "the node is frozen");
@@ -362,8 +362,7 @@ class MigrationTest {
 
   @Test
   @Order(11)
-  @DisplayName(
-      "Skyhooks sequenced node, all, node run in that order, and honor pause and disable")
+  @DisplayName("Skyhooks sequenced node, all, node run in that order, and honor pause and disable")
   void ordering() throws IOException {
     cluster.addTracePackage();
     Path hold = Files.createFile(cluster.sandbox().node("node-1").file("/etc/hold"));

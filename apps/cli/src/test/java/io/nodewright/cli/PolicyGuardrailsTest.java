@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
 import io.nodewright.engine.status.Status;
 import io.nodewright.sandbox.ChartRelease;
@@ -36,7 +36,7 @@ class PolicyGuardrailsTest extends PolicySandbox {
   }
 
   private boolean cordoned(String node) {
-    return Absent.flag(
+    return NullDefaults.flag(
         sandbox.client().nodes().withName(node).require().getSpec().getUnschedulable(), false);
   }
 

@@ -45,7 +45,8 @@ final class Program {
       Files.createDirectories(folder.resolve("lib"));
       for (String name : List.of("kubectl-nodewright", "kubectl_complete-nodewright")) {
         Files.copy(
-            Path.of(System.getProperty("project.root", "../.."), "apps/cli/src/main/launcher", name),
+            Path.of(
+                System.getProperty("project.root", "../.."), "apps/cli/src/main/launcher", name),
             folder.resolve("bin").resolve(name),
             StandardCopyOption.COPY_ATTRIBUTES,
             StandardCopyOption.REPLACE_EXISTING);

@@ -43,7 +43,7 @@ final class RealCluster implements AutoCloseable {
     try {
       folder = Files.createTempDirectory("cli-cluster");
       sandbox = Sandbox.start(SandboxOptions.in(folder).withAudit());
-      sandbox.installKinds();
+      sandbox.installCrds();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -45,8 +45,7 @@ class ResetOnServerTest {
   }
 
   @Test
-  @DisplayName(
-      "reset removes the keys of the NodeWright and no other; the cordon stays")
+  @DisplayName("reset removes the keys of the NodeWright and no other; the cordon stays")
   void everyKey() {
     cluster.node(
         "gpu1",

@@ -63,8 +63,7 @@ class ResetTest {
   }
 
   @Test
-  @DisplayName(
-      "where one node may not be written the others are, batches stay, and it is exit 1")
+  @DisplayName("where one node may not be written the others are, batches stay, and it is exit 1")
   void refusedNode() {
     String other = NODE.replace("gpu1", "gpu2");
     cluster.answers(

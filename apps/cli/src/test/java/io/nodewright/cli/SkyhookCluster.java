@@ -4,7 +4,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
 import io.nodewright.api.legacy.LegacyKeys;
 import io.nodewright.api.legacy.LegacyKind;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.sandbox.ChartRelease;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
@@ -205,7 +205,7 @@ final class SkyhookCluster implements AutoCloseable {
 
   /// Reads an API path; a missing node if it is not found.
   JsonNode get(String path) {
-    return JsonMapper.shared().readTree(Absent.text(sandbox.client().raw(path)));
+    return JsonMapper.shared().readTree(NullDefaults.text(sandbox.client().raw(path)));
   }
 
   JsonNode nodeWright(String name) {

@@ -163,8 +163,7 @@ class StoryOnServerTest {
   }
 
   @Test
-  @DisplayName(
-      "no command touches a legacy key or object, a spec or a cordon, or asks for one")
+  @DisplayName("no command touches a legacy key or object, a spec or a cordon, or asks for one")
   void legacyIsLeftAlone() {
     Map<String, String> ours = Map.of("nodeState_" + TUNE, STATE, "cordon_" + TUNE, "true");
     cluster.node("gpu1", ours);

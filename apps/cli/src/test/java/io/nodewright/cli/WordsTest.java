@@ -20,8 +20,7 @@ class WordsTest {
   private static final Map<String, String> NOWHERE = Map.of("HOME", "/nonexistent");
 
   @Test
-  @DisplayName(
-      "a pattern matches whole names, an exact name first; look-around is refused")
+  @DisplayName("a pattern matches whole names, an exact name first; look-around is refused")
   void patterns() {
     Set<String> nodes = new TreeSet<>(Set.of("worker-1", "worker-10", "gpu1", "gpu2"));
     assertEquals(Set.of("worker-1"), new NodePatterns(List.of("worker-1")).choose(nodes).names());

@@ -75,7 +75,7 @@ public final class Controller {
     namespace = settings.jobs().namespace();
     watchdog = new Watchdog(scheduler::nanoTime, settings.stallTimeout());
     queue = new WorkQueue(scheduler, watchdog);
-    LiveReads liveReads = new LiveReads(scheduler, queue::wakeAll);
+    LiveReads liveReads = new LiveReads(scheduler, queue::enqueueAll);
     caches = new Caches(queue, new MissingObjects(api, namespace, liveReads, this::caches));
     initialSync =
         new InitialSync(new JobReads(api, namespace, this::caches), liveReads, fence::term);
@@ -101,7 +101,13 @@ public final class Controller {
             hooks::internalError);
     queue.onRound(
         new NodeLabelLoop(
-                api, scheduler, caches, namespace, snapshots, queue::wakeAll, hooks::internalError)
+                api,
+                scheduler,
+                caches,
+                namespace,
+                snapshots,
+                queue::enqueueAll,
+                hooks::internalError)
             ::wake);
     reconciler =
         new Reconciler(
@@ -139,7 +145,7 @@ public final class Controller {
   /// Allows reconciles. Call it when all caches have synced, that of NodeWrights included.
   public void cachesSynced() {
     synced = true;
-    queue.wakeAll();
+    queue.enqueueAll();
   }
 
   /// Call it each time the fence opens. Reconciles resume once the last leader's Jobs are cached.
@@ -156,7 +162,7 @@ public final class Controller {
   /// Requests a reconcile of every NodeWright and MaintenancePolicy.
   public void enqueueAll() {
     maintenance.wake();
-    queue.wakeAll();
+    queue.enqueueAll();
   }
 
   /// Whether this replica leads and knows enough of the cluster to decide.

@@ -7,6 +7,7 @@ import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdicts;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,12 +25,14 @@ import java.util.TreeSet;
 /// @param own what is done for the NodeWright itself, in order, in parallel with the nodes' lists
 /// @param verdicts why each node, and each package on it, is where it is; by node, then package
 /// @param status the status as derived, also when it is not written
-/// @param logs lines for the log at info, said once: transitions with their keys
-/// @param lookAgainAt when to decide again if nothing happens before
+/// @param logs always empty; deprecated
+/// @param requeueAt when to decide again if nothing happens before
 /// @param podsWanted nodes whose pods have to be watched from now on
-/// @param told what was told of and still stands, by subject: comes back with the next snapshot, so
-///   that it is told once; lost at a restart, when it is told once more
+/// @param emittedEvents what was told of and still stands, by subject: comes back with the next
+///   snapshot, so that it is told once; lost at a restart, when it is told once more
 /// @param slotsWanted nodes that are ready to be cordoned once their MaintenancePolicies allow it
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record Decision(
     String nodeWright,
     List<NodeActions> nodes,
@@ -37,9 +40,9 @@ public record Decision(
     List<Verdict> verdicts,
     PublishedStatus status,
     List<String> logs,
-    Instant lookAgainAt,
+    Instant requeueAt,
     SortedSet<String> podsWanted,
-    SortedMap<String, String> told,
+    SortedMap<String, String> emittedEvents,
     List<String> slotsWanted) {
 
   /// A decision that requests no slots.
@@ -50,10 +53,20 @@ public record Decision(
       List<Verdict> verdicts,
       PublishedStatus status,
       List<String> logs,
-      Instant lookAgainAt,
+      Instant requeueAt,
       SortedSet<String> podsWanted,
-      SortedMap<String, String> told) {
-    this(nodeWright, nodes, own, verdicts, status, logs, lookAgainAt, podsWanted, told, List.of());
+      SortedMap<String, String> emittedEvents) {
+    this(
+        nodeWright,
+        nodes,
+        own,
+        verdicts,
+        status,
+        logs,
+        requeueAt,
+        podsWanted,
+        emittedEvents,
+        List.of());
   }
 
   /// Copies the lists.
@@ -67,7 +80,7 @@ public record Decision(
         podsWanted.isEmpty()
             ? Collections.emptySortedSet()
             : Collections.unmodifiableSortedSet(new TreeSet<>(podsWanted));
-    told = ByName.copyOf(told);
+    emittedEvents = ByName.copyOf(emittedEvents);
   }
 
   /// A decision that needs no pods and told nothing that stands.
@@ -78,7 +91,7 @@ public record Decision(
       List<Verdict> verdicts,
       PublishedStatus status,
       List<String> logs,
-      Instant lookAgainAt) {
+      Instant requeueAt) {
     this(
         nodeWright,
         nodes,
@@ -86,15 +99,22 @@ public record Decision(
         verdicts,
         status,
         logs,
-        lookAgainAt,
+        requeueAt,
         new TreeSet<>(),
         new TreeMap<>());
   }
 
   /// This decision with another time of the next look.
-  Decision lookingAgainAt(Instant time) {
-    return new Decision(
-        nodeWright, nodes, own, verdicts, status, logs, time, podsWanted, told, slotsWanted);
+  Decision withRequeueAt(Instant time) {
+    return toBuilder()
+        .nodeWright(nodeWright)
+        .nodes(nodes)
+        .own(own)
+        .verdicts(verdicts)
+        .status(status)
+        .logs(logs)
+        .requeueAt(time)
+        .build();
   }
 
   /// The events in [#own] that announce the stages started by [#nodes]. Unlike the other own
@@ -112,5 +132,21 @@ public record Decision(
   /// Whether there is nothing to do.
   public boolean quiet() {
     return nodes.isEmpty() && own.isEmpty();
+  }
+
+  /// @deprecated use [#requeueAt]
+  @Deprecated
+  public Instant lookAgainAt() {
+    return requeueAt();
+  }
+
+  /// @deprecated use [#emittedEvents]
+  @Deprecated
+  public SortedMap<String, String> told() {
+    return emittedEvents();
+  }
+
+  public DecisionBuilder toBuilder() {
+    return DecisionBuilder.builder(this);
   }
 }

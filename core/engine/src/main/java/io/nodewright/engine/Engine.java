@@ -1,11 +1,10 @@
 package io.nodewright.engine;
 
 import io.nodewright.engine.internal.Reconcile;
-import io.nodewright.engine.internal.admission.AdmissionCheck;
-import io.nodewright.engine.internal.admission.AdmissionChecks;
-import io.nodewright.engine.internal.admission.SlotAllocator;
+import io.nodewright.engine.internal.checks.AdmissionChecks;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.maintenance.SlotAllocator;
+import io.nodewright.engine.internal.scheduling.Checks;
 import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -14,7 +13,6 @@ import io.nodewright.engine.status.PublishedStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /// A pure function from a cluster snapshot and a time to the actions and status of one NodeWright.
 /// [Reconcile#run] lists the steps.
@@ -23,34 +21,47 @@ public final class Engine {
   /// the control plane.
   public static final int MAX_BACKLOG = 64;
 
-  private final Function<Scope, List<AdmissionCheck>> checks;
+  private final Checks.Factory checks;
 
   /// An engine with the standard admission checks.
   public Engine() {
     this(AdmissionChecks::of);
   }
 
-  Engine(Function<Scope, List<AdmissionCheck>> checks) {
+  Engine(Checks.Factory checks) {
     this.checks = checks;
   }
 
   /// Decides what to do about `nodeWright`; nothing if it is not in the snapshot.
   public Decision decide(FleetSnapshot seen, String nodeWright, Instant now) {
-    return decide(seen, nodeWright, now, new PlanMemory());
+    return decide(seen, nodeWright, now, new DecisionCache());
   }
 
   /// Returns the same decision faster, by reading and updating `memory`.
-  public Decision decide(FleetSnapshot seen, String nodeWright, Instant now, PlanMemory memory) {
+  public Decision decide(FleetSnapshot seen, String nodeWright, Instant now, DecisionCache memory) {
     return decide(seen, nodeWright, now, memory, Integer.MAX_VALUE);
   }
 
   /// Like [#decide(FleetSnapshot, String, Instant, PlanMemory)], but starts work on at most
   /// `maxStarts` idle nodes. The others keep their place in the batch.
   public Decision decide(
-      FleetSnapshot seen, String nodeWright, Instant now, PlanMemory memory, int maxStarts) {
+      FleetSnapshot seen, String nodeWright, Instant now, DecisionCache memory, int maxStarts) {
     return memory
         .get(seen, nodeWright, now)
         .orElseGet(() -> reconcile(seen, nodeWright, now, memory, maxStarts));
+  }
+
+  /// @deprecated pass a [DecisionCache]
+  @Deprecated
+  public Decision decide(FleetSnapshot seen, String nodeWright, Instant now, PlanMemory memory) {
+    return decide(seen, nodeWright, now, (DecisionCache) memory);
+  }
+
+  /// @deprecated pass a [DecisionCache]
+  @Deprecated
+  public Decision decide(
+      FleetSnapshot seen, String nodeWright, Instant now, PlanMemory memory, int maxStarts) {
+    return decide(seen, nodeWright, now, (DecisionCache) memory, maxStarts);
   }
 
   /// Decides the slots and status of every MaintenancePolicy.
@@ -66,7 +77,7 @@ public final class Engine {
   }
 
   private Decision reconcile(
-      FleetSnapshot seen, String name, Instant now, PlanMemory memory, int maxStarts) {
+      FleetSnapshot seen, String name, Instant now, DecisionCache memory, int maxStarts) {
     NodeWrightView view = seen.nodeWrights().get(name);
     if (view == null) {
       Instant resync = now.plus(seen.settings().idleInterval());

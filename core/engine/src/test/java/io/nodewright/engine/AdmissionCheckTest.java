@@ -5,10 +5,11 @@ import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.engine.internal.admission.Admission;
-import io.nodewright.engine.internal.admission.Admission.Effect;
-import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.scheduling.Admission;
+import io.nodewright.engine.internal.scheduling.Admission.Effect;
+import io.nodewright.engine.internal.scheduling.Admission.Held;
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict.Reason;
@@ -42,7 +43,7 @@ class AdmissionCheckTest {
         .settle();
     assertEquals(List.of(), fleet.cordoned());
     assertEquals(Status.WAITING, fleet.status("n1", "nw"));
-    assertEquals(DEADLINE, fleet.last().lookAgainAt());
+    assertEquals(DEADLINE, fleet.last().requeueAt());
     assertTrue(
         fleet
             .condition("nw", "NodesHeld")
@@ -55,7 +56,7 @@ class AdmissionCheckTest {
   @Test
   void anOpenCheckAlsoSetsTheDeadline() {
     fleet.check(_ -> new Admission.Open(DEADLINE)).runToTheEnd();
-    assertEquals(DEADLINE, fleet.last().lookAgainAt());
+    assertEquals(DEADLINE, fleet.last().requeueAt());
   }
 
   @Test
@@ -70,5 +71,38 @@ class AdmissionCheckTest {
         .settle();
     assertEquals(List.of("n1", "n3"), fleet.cordoned());
     assertEquals(Status.BLOCKED, fleet.status("n2", "nw"));
+  }
+
+  @Test
+  void aBatchCheckHoldsTheSecondBatchUntilItsDeadline() {
+    fleet.edit(
+        "nw",
+        aNodeWright("nw")
+            .with(aPackage("a", "1.0.0").interrupt(Interrupt.Type.REBOOT))
+            .budget(new Budget.Count(1)));
+
+    fleet
+        .batchCheck(
+            (_, batch) ->
+                batch.currentBatch() > 1 && fleet.now().isBefore(DEADLINE)
+                    ? held(Effect.DELAY, DEADLINE)
+                    : Admission.OPEN)
+        .runToTheEnd();
+
+    assertEquals("1/3", fleet.published("nw").completeNodes());
+    assertEquals(List.of(), fleet.cordoned());
+    assertEquals(
+        List.of("BudgetExhausted n2 2"),
+        fleet.published("nw").waits().stream()
+            .map(
+                wait ->
+                    wait.first().reason().word()
+                        + " "
+                        + wait.first().node()
+                        + " "
+                        + wait.nodeCount())
+            .toList());
+    assertEquals(DEADLINE, fleet.last().requeueAt());
+    assertEquals(List.of("n2"), fleet.wait(Duration.ofSeconds(90)).settle().cordoned());
   }
 }

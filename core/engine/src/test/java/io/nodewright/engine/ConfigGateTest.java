@@ -183,7 +183,7 @@ class ConfigGateTest {
                               each.packageName().equals("p")
                                   && each.reason() == Verdict.Reason.CONFIG_CHANGE_HELD)
                       .allMatch(each -> each.message().contains("keys [a]")));
-              assertEquals(fleet.now().plus(Duration.ofSeconds(30)), fleet.last().lookAgainAt());
+              assertEquals(fleet.now().plus(Duration.ofSeconds(30)), fleet.last().requeueAt());
               assertEquals(
                   1,
                   fleet.published("nw").conditions().stream()

@@ -191,7 +191,7 @@ class DisturbanceMatrixTest {
               fleet.waiting("n1", "p", "CreateContainerConfigError").settle();
               unchanged(fleet, job);
               assertTrue(
-                  fleet.last().lookAgainAt().isBefore(fleet.now().plus(Duration.ofSeconds(61))));
+                  fleet.last().requeueAt().isBefore(fleet.now().plus(Duration.ofSeconds(61))));
               fleet.wait(Duration.ofSeconds(61)).pass("nw");
               assertEquals(2, events(fleet, "ContainerNotStarted").size());
               retried(fleet, 0);

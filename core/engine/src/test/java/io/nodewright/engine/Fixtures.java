@@ -38,17 +38,7 @@ public final class Fixtures {
 
   static EngineSettings reapplying() {
     EngineSettings s = settings();
-    return new EngineSettings(
-        s.agentImage(),
-        s.operatorVersion(),
-        s.runtimeRequiredTaint(),
-        s.legacyEnabled(),
-        true,
-        s.stageTimeout(),
-        s.backoffLimit(),
-        s.ttlSucceeded(),
-        s.ttlFailed(),
-        s.idleInterval());
+    return s.toBuilder().reapplyOnReboot(true).build();
   }
 
   public static NodeBuilder aNode(String name) {

@@ -425,7 +425,7 @@ class InterruptFlowTest {
               assertTrue(fleet.message("n1", "a").contains("the node is unreachable"));
               assertEquals(
                   "recover the node, or delete the Node if it will not return",
-                  fleet.verdictOf("n1", "a").orElseThrow().release());
+                  fleet.verdictOf("n1", "a").orElseThrow().remedy());
             }),
         row(
             "deleted by hand the failed Job comes back with a full budget",
@@ -462,7 +462,7 @@ class InterruptFlowTest {
                       + " permanently; last error: Unit x not found",
                   verdict.message());
               assertEquals(
-                  "fix the cause, then delete Job nw-interrupt-service-n1", verdict.release());
+                  "fix the cause, then delete Job nw-interrupt-service-n1", verdict.remedy());
               fleet.deleteJob("nw-interrupt-service-n1").runToTheEnd();
               assertFalse(fleet.exists("nw"));
             }),

@@ -7,20 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.drain.PodBuilder;
-import io.nodewright.engine.internal.admission.AdmissionChecks;
-import io.nodewright.engine.internal.admission.Batches;
-import io.nodewright.engine.internal.admission.RolloutNodes;
-import io.nodewright.engine.internal.admission.StartLimit;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.PlanCache;
+import io.nodewright.engine.internal.checks.AdmissionChecks;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.plan.ConfigGates;
-import io.nodewright.engine.internal.plan.NodeOrders;
 import io.nodewright.engine.internal.plan.NodePlan;
+import io.nodewright.engine.internal.plan.NodePlanner;
 import io.nodewright.engine.internal.plan.NodePlans;
-import io.nodewright.engine.internal.plan.SharedState;
+import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.plan.job.NodeOrders;
+import io.nodewright.engine.internal.plan.job.SharedState;
+import io.nodewright.engine.internal.scheduling.Batches;
+import io.nodewright.engine.internal.scheduling.RolloutNodes;
+import io.nodewright.engine.internal.scheduling.StartLimit;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.rollout.Budget;
@@ -147,7 +148,8 @@ class NodeClassTest {
       NodeContext node = alone.get(i);
       assertEquals(node.facts(), scope.nodes().value(i).facts());
       assertEquals(
-          NodePlan.of(node, batches.slot(i, node), alike), on(node.name(), plans.all().value(i)));
+          NodePlanner.plan(node, batches.slot(i, node), alike),
+          on(node.name(), plans.all().value(i)));
     }
     return alone.size() - plans.individual().size();
   }
@@ -162,7 +164,7 @@ class NodeClassTest {
         plan.started(),
         plan.verdicts().stream().map(verdict -> verdict.on(node)).toList(),
         plan.podsWanted(),
-        plan.told(),
+        plan.emittedEvents(),
         plan.plain(),
         plan.changesAt());
   }

@@ -122,7 +122,7 @@ class OperatorPodsTest {
         .guardedBy("operator", "no")
         .guardedBy("standby", "no");
     fleet.settle();
-    assertTrue(fleet.verdictOf("n1", "p").orElseThrow().release().startsWith("none is needed"));
+    assertTrue(fleet.verdictOf("n1", "p").orElseThrow().remedy().startsWith("none is needed"));
 
     fleet.wait(Duration.ofMinutes(2)).settle();
 

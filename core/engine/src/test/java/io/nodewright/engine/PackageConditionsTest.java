@@ -23,7 +23,7 @@ class PackageConditionsTest {
 
     fleet.waiting("n1", "p", "ErrImagePull").settle();
     assertEquals(Optional.empty(), fleet.condition("nw", "ImagePullFailed"));
-    assertEquals(due, fleet.last().lookAgainAt());
+    assertEquals(due, fleet.last().requeueAt());
 
     fleet.wait(Duration.ofMinutes(2)).settle();
     assertEquals(

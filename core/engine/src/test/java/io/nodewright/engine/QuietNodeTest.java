@@ -542,7 +542,7 @@ class QuietNodeTest {
             () -> {
               TestFleet fleet = timingOut();
               fleet.pass("nw");
-              assertEquals(fleet.drainStart("n1").plusSeconds(60), fleet.last().lookAgainAt());
+              assertEquals(fleet.drainStart("n1").plusSeconds(60), fleet.last().requeueAt());
             }));
   }
 

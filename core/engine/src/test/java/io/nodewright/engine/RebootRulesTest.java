@@ -215,18 +215,7 @@ class RebootRulesTest {
   private static TestFleet fleet(boolean reapply) {
     EngineSettings s = Fixtures.settings();
     return new TestFleet()
-        .settings(
-            new EngineSettings(
-                s.agentImage(),
-                s.operatorVersion(),
-                s.runtimeRequiredTaint(),
-                s.legacyEnabled(),
-                reapply,
-                s.stageTimeout(),
-                s.backoffLimit(),
-                s.ttlSucceeded(),
-                s.ttlFailed(),
-                s.idleInterval()))
+        .settings(s.toBuilder().reapplyOnReboot(reapply).build())
         .nodes("n1")
         .nodeWright(nw());
   }

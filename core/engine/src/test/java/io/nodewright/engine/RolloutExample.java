@@ -87,7 +87,7 @@ final class RolloutExample {
   }
 
   private static int score(RolloutStep step) {
-    return step.news().stream()
+    return step.events().stream()
         .filter(BatchNews.Evaluated.class::isInstance)
         .map(news -> ((BatchNews.Evaluated) news).score())
         .findFirst()

@@ -189,9 +189,7 @@ class RolloutExamplesTest {
         row(
             "four of five pass a threshold of 80",
             () -> assertFalse(scored(5, 80, 1, 0).state().lastBatchFailed())),
-        row(
-            "and miss one of 81",
-            () -> assertTrue(scored(5, 81, 1, 0).state().lastBatchFailed())),
+        row("and miss one of 81", () -> assertTrue(scored(5, 81, 1, 0).state().lastBatchFailed())),
         row(
             "a blocked member is left out: nine of nine",
             () -> {

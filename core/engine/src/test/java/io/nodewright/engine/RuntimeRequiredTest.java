@@ -437,16 +437,6 @@ class RuntimeRequiredTest {
 
   private static EngineSettings reapply(boolean reapply) {
     EngineSettings s = Fixtures.settings();
-    return new EngineSettings(
-        s.agentImage(),
-        s.operatorVersion(),
-        s.runtimeRequiredTaint(),
-        s.legacyEnabled(),
-        reapply,
-        s.stageTimeout(),
-        s.backoffLimit(),
-        s.ttlSucceeded(),
-        s.ttlFailed(),
-        s.idleInterval());
+    return s.toBuilder().reapplyOnReboot(reapply).build();
   }
 }

@@ -25,7 +25,7 @@ class StartLimitTest {
     assertEquals(List.of(), fleet.nodesAtWork());
     assertEquals(4, fleet.published("nw").nodePriority().size());
     assertEquals(Verdict.Reason.THROTTLED, fleet.verdictOf("n4", "").orElseThrow().reason());
-    assertEquals(fleet.now().plusSeconds(2), fleet.last().lookAgainAt());
+    assertEquals(fleet.now().plusSeconds(2), fleet.last().requeueAt());
   }
 
   @Test

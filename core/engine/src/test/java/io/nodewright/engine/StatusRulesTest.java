@@ -92,16 +92,9 @@ class StatusRulesTest {
         up("unknown", List.of(UNKNOWN, UNKNOWN), UNKNOWN),
         arguments("paused", true, false, false, false, List.of(COMPLETE, COMPLETE), PAUSED),
         arguments(
-            "paused and disabled",
-            true,
-            true,
-            false,
-            false,
-            List.of(COMPLETE, WAITING),
-            PAUSED),
+            "paused and disabled", true, true, false, false, List.of(COMPLETE, WAITING), PAUSED),
         arguments("disabled", false, true, false, false, List.of(COMPLETE, WAITING), DISABLED),
-        arguments(
-            "disabled, all complete", false, true, false, false, List.of(COMPLETE), COMPLETE),
+        arguments("disabled, all complete", false, true, false, false, List.of(COMPLETE), COMPLETE),
         arguments(
             "policy missing", false, false, true, false, List.of(COMPLETE, COMPLETE), BLOCKED),
         arguments("behind a barrier", false, false, false, true, List.of(WAITING), WAITING),

@@ -7,8 +7,10 @@ import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.drain.DrainStart;
-import io.nodewright.engine.internal.admission.AdmissionCheck;
-import io.nodewright.engine.internal.admission.AdmissionChecks;
+import io.nodewright.engine.internal.checks.AdmissionChecks;
+import io.nodewright.engine.internal.scheduling.AdmissionCheck;
+import io.nodewright.engine.internal.scheduling.BatchCheck;
+import io.nodewright.engine.internal.scheduling.Checks;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.InterruptRun;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -89,7 +91,7 @@ public final class TestFleet {
   private final SortedMap<String, MaintenancePolicyView> maintenance = new TreeMap<>();
   private final SortedMap<String, List<String>> slotsWanted = new TreeMap<>();
   private final SortedMap<String, HealthFacts> health = new TreeMap<>();
-  private final PlanMemory memory = new PlanMemory();
+  private final DecisionCache memory = new DecisionCache();
   private Instant now = Fixtures.START;
   private EngineSettings settings = Fixtures.settings();
   private boolean slowDeletes;
@@ -109,7 +111,25 @@ public final class TestFleet {
   TestFleet check(AdmissionCheck extra) {
     engine =
         new Engine(
-            scope -> Stream.concat(AdmissionChecks.of(scope).stream(), Stream.of(extra)).toList());
+            scope -> {
+              Checks standard = AdmissionChecks.of(scope);
+              return new Checks(
+                  Stream.concat(standard.nodes().stream(), Stream.of(extra)).toList(),
+                  standard.batches());
+            });
+    return this;
+  }
+
+  /// Appends a batch check to the standard ones.
+  TestFleet batchCheck(BatchCheck extra) {
+    engine =
+        new Engine(
+            scope -> {
+              Checks standard = AdmissionChecks.of(scope);
+              return new Checks(
+                  standard.nodes(),
+                  Stream.concat(standard.batches().stream(), Stream.of(extra)).toList());
+            });
     return this;
   }
 
@@ -139,22 +159,7 @@ public final class TestFleet {
   /// The node comes back with another boot ID.
   public TestFleet reboot(String node) {
     return change(
-        node,
-        view ->
-            new NodeView(
-                view.name(),
-                view.uid(),
-                next(),
-                view.labels(),
-                view.taints(),
-                view.unschedulable(),
-                view.persistentCordon(),
-                view.untouched(),
-                view.ignored(),
-                "boot-" + next(),
-                view.records(),
-                view.conditions(),
-                view.marks()));
+        node, view -> view.toBuilder().resourceVersion(next()).bootId("boot-" + next()).build());
   }
 
   public TestFleet policy(PolicyView policy) {
@@ -203,7 +208,7 @@ public final class TestFleet {
     now = now.plusMillis(10);
     last = engine.decide(snapshot(), nodeWright, now, memory, maxStarts);
     assertEquals(
-        engine.decide(snapshot(), nodeWright, now, new PlanMemory(), maxStarts),
+        engine.decide(snapshot(), nodeWright, now, new DecisionCache(), maxStarts),
         last,
         "the decision without memory");
     if (last.quiet()) {
@@ -211,13 +216,12 @@ public final class TestFleet {
           engine.decide(
               snapshot(),
               nodeWright,
-              last.lookAgainAt().minusMillis(1),
-              new PlanMemory(),
+              last.requeueAt().minusMillis(1),
+              new DecisionCache(),
               maxStarts);
-      assertEquals(
-          last, later.lookingAgainAt(last.lookAgainAt()), "the decision until its deadline");
+      assertEquals(last, later.withRequeueAt(last.requeueAt()), "the decision until its deadline");
     }
-    told.put(nodeWright, last.told());
+    told.put(nodeWright, last.emittedEvents());
     slotsWanted.put(nodeWright, last.slotsWanted());
     taken.clear();
     for (Action action : all(last)) {
@@ -545,22 +549,12 @@ public final class TestFleet {
         seen,
         seen.finalizer(),
         seen.operatorVersion(),
-        new PublishedStatus(
-            s.status(),
-            s.present(),
-            s.observedGeneration(),
-            s.nodeStatus(),
-            s.nodeState(),
-            s.nodesInProgress(),
-            s.completeNodes(),
-            s.packageList(),
-            s.conditions(),
-            members,
-            offset,
-            order,
-            s.nodeBootIds(),
-            s.configUpdates(),
-            compartments));
+        s.toBuilder()
+            .nodePriority(members)
+            .nodeOrderOffset(offset)
+            .nodeOrder(order)
+            .compartments(compartments)
+            .build());
     return this;
   }
 
@@ -623,22 +617,12 @@ public final class TestFleet {
     NodeWrightView old = nodeWright(nodeWright);
     nodeWrights.put(
         nodeWright,
-        new NodeWrightView(
-            nodeWright,
-            old.uid(),
-            next(),
-            old.generation() + 1,
-            old.created(),
-            old.paused(),
-            old.disabled(),
-            true,
-            old.finalizer(),
-            old.operatorVersion(),
-            old.spec(),
-            old.specProblems(),
-            old.status(),
-            old.stoppedCompartments(),
-            old.deletingDependents()));
+        old.toBuilder()
+            .name(nodeWright)
+            .resourceVersion(next())
+            .generation(old.generation() + 1)
+            .deleting(true)
+            .build());
     return this;
   }
 
@@ -659,22 +643,7 @@ public final class TestFleet {
   }
 
   private static NodeView reporting(NodeView v, boolean ready, NodeTeardown teardown) {
-    return new NodeView(
-        v.name(),
-        v.uid(),
-        v.resourceVersion(),
-        v.labels(),
-        v.taints(),
-        v.unschedulable(),
-        v.persistentCordon(),
-        v.untouched(),
-        v.ignored(),
-        v.bootId(),
-        v.records(),
-        v.conditions(),
-        v.marks(),
-        ready,
-        teardown);
+    return v.toBuilder().ready(ready).teardown(teardown).build();
   }
 
   public TestFleet relabel(String node, String key, String value) {
@@ -694,22 +663,7 @@ public final class TestFleet {
 
   public TestFleet taint(String node, Taint... taints) {
     return change(
-        node,
-        view ->
-            new NodeView(
-                view.name(),
-                view.uid(),
-                next(),
-                view.labels(),
-                List.of(taints),
-                view.unschedulable(),
-                view.persistentCordon(),
-                view.untouched(),
-                view.ignored(),
-                view.bootId(),
-                view.records(),
-                view.conditions(),
-                view.marks()));
+        node, view -> view.toBuilder().resourceVersion(next()).taints(List.of(taints)).build());
   }
 
   public TestFleet record(String node, String nodeWright, NodeState state) {
@@ -742,7 +696,7 @@ public final class TestFleet {
   }
 
   public TestFleet owner(String jobName, String ownerUid) {
-    jobs.computeIfPresent(jobName, (_, j) -> new JobFactsBuilder(j).ownerUid(ownerUid).build());
+    jobs.computeIfPresent(jobName, (_, j) -> j.toBuilder().ownerUid(ownerUid).build());
     return this;
   }
 
@@ -965,22 +919,12 @@ public final class TestFleet {
     }
     nodeWrights.put(
         seen.name(),
-        new NodeWrightView(
-            current.name(),
-            current.uid(),
-            next(),
-            current.generation(),
-            current.created(),
-            current.paused(),
-            current.disabled(),
-            current.deleting(),
-            finalizer,
-            version,
-            current.spec(),
-            current.specProblems(),
-            status,
-            current.stoppedCompartments(),
-            current.deletingDependents()));
+        current.toBuilder()
+            .resourceVersion(next())
+            .finalizer(finalizer)
+            .operatorVersion(version)
+            .status(status)
+            .build());
   }
 
   /// A create that meets one without an owner takes it over as it is.
@@ -1000,25 +944,20 @@ public final class TestFleet {
     }
     configMaps.put(
         seen.name(),
-        new ConfigMapView(
-            seen.nodeWright(),
-            seen.ref(),
-            seen.name(),
-            seen.uid(),
-            next(),
-            seen.ownerUid(),
-            seen.deleting(),
-            gateOpen,
-            data,
-            claim));
+        seen.toBuilder()
+            .resourceVersion(next())
+            .gateOpen(gateOpen)
+            .data(data)
+            .firstNode(claim)
+            .build());
   }
 
   private static JobFacts deleting(JobFacts j) {
-    return new JobFactsBuilder(j).deleting(true).build();
+    return j.toBuilder().deleting(true).build();
   }
 
   private static JobFacts told(JobFacts j, SortedSet<String> told) {
-    return new JobFactsBuilder(j).told(told).build();
+    return j.toBuilder().notes(told).build();
   }
 
   private void create(StageJob job) {
@@ -1029,13 +968,10 @@ public final class TestFleet {
     configOfJobs.put(job.key(), delivered(job.key().nodeWright(), job.key().ref().key()));
     jobs.put(
         name(job.key()),
-        new JobFactsBuilder(
-                job.key(),
-                name(job.key()),
-                "job-" + ++serial,
+        JobFacts.builder(job.key(), name(job.key()), "job-" + ++serial, now)
+            .template(
                 JobTemplate.of(
-                    job.spec(), job.key().stage(), "example/agent:7.0.0", job.configKeys()),
-                now)
+                    job.spec(), job.key().stage(), "example/agent:7.0.0", job.configKeys()))
             .ownerUid(job.nodeWrightUid())
             .build());
   }
@@ -1049,7 +985,7 @@ public final class TestFleet {
       throw new AssertionError("Job exists: " + name);
     }
     if (jobs.values().stream()
-        .anyMatch(each -> each.key().node().equals(key.node()) && each.atWork())) {
+        .anyMatch(each -> each.key().node().equals(key.node()) && each.active())) {
       throw new AssertionError("an interrupt beside other work: " + name);
     }
     if (!view(key.node()).unschedulable()) {
@@ -1058,12 +994,9 @@ public final class TestFleet {
     interrupts.put(key, job);
     jobs.put(
         name,
-        new JobFactsBuilder(
-                key,
-                name,
-                "job-" + ++serial,
-                JobTemplate.of(job.host(), key.stage(), "example/agent:7.0.0", new TreeSet<>()),
-                now)
+        JobFacts.builder(key, name, "job-" + ++serial, now)
+            .template(
+                JobTemplate.of(job.host(), key.stage(), "example/agent:7.0.0", new TreeSet<>()))
             .ownerUid(job.nodeWrightUid())
             .covers(job.covers())
             .restartAllowance(job.allowance())
@@ -1072,7 +1005,7 @@ public final class TestFleet {
   }
 
   private static JobFacts ended(JobFacts j, String cause) {
-    return new JobFactsBuilder(j)
+    return j.toBuilder()
         .restartLimitExceeded(true)
         .run(new InterruptRun(j.run().interrupt(), cause, j.run().resourceId()))
         .build();
@@ -1168,22 +1101,11 @@ public final class TestFleet {
   private void metadata(NodeWrightView v, SortedMap<String, Integer> stopped, boolean foreground) {
     nodeWrights.put(
         v.name(),
-        new NodeWrightView(
-            v.name(),
-            v.uid(),
-            next(),
-            v.generation(),
-            v.created(),
-            v.paused(),
-            v.disabled(),
-            v.deleting(),
-            v.finalizer(),
-            v.operatorVersion(),
-            v.spec(),
-            v.specProblems(),
-            v.status(),
-            stopped,
-            foreground));
+        v.toBuilder()
+            .resourceVersion(next())
+            .stoppedCompartments(stopped)
+            .deletingDependents(foreground)
+            .build());
   }
 
   /// Adds or removes the garbage collector's `foregroundDeletion` finalizer.
@@ -1227,22 +1149,7 @@ public final class TestFleet {
 
   private TestFleet marks(String node, UnaryOperator<NodeMarks> edit) {
     return change(
-        node,
-        v ->
-            new NodeView(
-                v.name(),
-                v.uid(),
-                next(),
-                v.labels(),
-                v.taints(),
-                v.unschedulable(),
-                v.persistentCordon(),
-                v.untouched(),
-                v.ignored(),
-                v.bootId(),
-                v.records(),
-                v.conditions(),
-                edit.apply(v.marks())));
+        node, v -> v.toBuilder().resourceVersion(next()).marks(edit.apply(v.marks())).build());
   }
 
   /// Somebody cordons or uncordons the node.
@@ -1257,37 +1164,16 @@ public final class TestFleet {
   private NodeView tainted(NodeView view, Taint taint) {
     List<Taint> taints = new ArrayList<>(view.taints());
     taints.add(taint);
-    return new NodeView(
-        view.name(),
-        view.uid(),
-        next(),
-        view.labels(),
-        taints,
-        view.unschedulable(),
-        view.persistentCordon(),
-        false,
-        view.ignored(),
-        view.bootId(),
-        view.records(),
-        view.conditions(),
-        view.marks());
+    return view.toBuilder().resourceVersion(next()).taints(taints).untouched(false).build();
   }
 
   private NodeView scheduled(NodeView view, boolean unschedulable, boolean persistent) {
-    return new NodeView(
-        view.name(),
-        view.uid(),
-        next(),
-        view.labels(),
-        view.taints(),
-        unschedulable,
-        persistent,
-        view.untouched() && !persistent,
-        view.ignored(),
-        view.bootId(),
-        view.records(),
-        view.conditions(),
-        view.marks());
+    return view.toBuilder()
+        .resourceVersion(next())
+        .unschedulable(unschedulable)
+        .persistentCordon(persistent)
+        .untouched(view.untouched() && !persistent)
+        .build();
   }
 
   /// The annotation `cordon_<nw>` of any NodeWright, there or not.
@@ -1499,20 +1385,7 @@ public final class TestFleet {
     } else {
       conditions.remove(nodeWright);
     }
-    return new NodeView(
-        view.name(),
-        view.uid(),
-        next(),
-        view.labels(),
-        view.taints(),
-        view.unschedulable(),
-        view.persistentCordon(),
-        view.untouched(),
-        view.ignored(),
-        view.bootId(),
-        view.records(),
-        conditions,
-        view.marks());
+    return view.toBuilder().resourceVersion(next()).conditions(conditions).build();
   }
 
   TestFleet end(String node, String packageName, UnaryOperator<JobFacts> change) {
@@ -1545,21 +1418,14 @@ public final class TestFleet {
 
   private static JobFacts with(
       JobFacts j, JobPhase phase, List<Attempt> attempts, int failedAttempts) {
-    return new JobFactsBuilder(j)
-        .phase(phase)
-        .failedAttempts(failedAttempts)
-        .attempts(attempts)
-        .build();
+    return j.toBuilder().phase(phase).failedAttempts(failedAttempts).attempts(attempts).build();
   }
 
   private static JobFacts processed(JobFacts j, boolean processed) {
-    return new JobFactsBuilder(j).processed(processed).hasTtl(processed).build();
+    return j.toBuilder().processed(processed).hasTtl(processed).build();
   }
 
   private JobFacts suspended(JobFacts j, boolean suspended) {
-    return new JobFactsBuilder(j)
-        .activeSince(suspended ? Instant.EPOCH : now)
-        .suspended(suspended)
-        .build();
+    return j.toBuilder().activeSince(suspended ? Instant.EPOCH : now).suspended(suspended).build();
   }
 }

@@ -23,11 +23,15 @@ import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
+import io.nodewright.engine.status.WaitSummary;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The decision, the condition and the event name the same, current cause.
@@ -51,7 +55,7 @@ class WaitReasonsTest {
                 wait ->
                     wait.reason() == reason
                         && wait.message().equals(stored.message())
-                        && wait.release().equals(stored.release())));
+                        && wait.remedy().equals(stored.remedy())));
   }
 
   private Condition held() {
@@ -99,7 +103,7 @@ class WaitReasonsTest {
   void aRejectedPodIsReportedUntilOneExists() {
     fleet.nodeWright(reboot()).settle();
     PodRejection quota = new PodRejection(fleet.now(), "exceeded quota:\npods");
-    fleet.end("n1", "a", job -> new JobFactsBuilder(job).told(quota.addTo(job.told())).build());
+    fleet.end("n1", "a", job -> job.toBuilder().notes(quota.addTo(job.notes())).build());
     assertReported(Reason.POD_REJECTED, "exceeded quota: pods");
     fleet.wait(Duration.ofMinutes(2)).pass("nw");
     assertTrue(
@@ -198,5 +202,38 @@ class WaitReasonsTest {
     Condition before = held();
     fleet.wait(Duration.ofHours(1)).settle();
     assertEquals(before, held());
+  }
+
+  @Test
+  void aStartTimeSurvivesAChangeToTheMessage() {
+    fleet.nodes("n2").nodeWright(reboot().paused()).settle();
+    List<WaitSummary> before = fleet.published("nw").waits();
+    PublishedStatus reworded = fleet.published("nw").withConditions(List.of());
+
+    assertEquals(2, before.getFirst().nodeCount());
+    assertEquals(
+        before,
+        HeldNodes.of(reworded).summarize(fleet.last().verdicts(), fleet.now().plusSeconds(600)));
+  }
+
+  @Test
+  void aStoredCauseIsOneBoundedLine() {
+    Verdict wait =
+        new Verdict(
+            "n1", "", Reason.REFUSED, "denied:\n" + "x".repeat(5_000), new Since.Unknown(), "");
+
+    String cause =
+        new HeldNodes(List.of()).summarize(List.of(wait), fleet.now()).getFirst().first().message();
+
+    assertEquals("denied: " + "x".repeat(792) + " [truncated]", cause);
+  }
+
+  @Test
+  void everyReportedReasonFitsTheCrdsLimit() {
+    assertTrue(
+        Stream.of(Reason.values())
+                .filter(each -> each.severity().compareTo(Verdict.Severity.HELD) >= 0)
+                .count()
+            <= 64);
   }
 }

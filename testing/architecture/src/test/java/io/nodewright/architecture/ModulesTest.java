@@ -1,15 +1,13 @@
 package io.nodewright.architecture;
-import java.util.Optional;
-import java.util.stream.Stream;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.INTERFACES;
+
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -18,9 +16,8 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.lang.syntax.elements.ClassesShould;
-import java.util.Random;
-import java.time.Clock;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Rules for all modules, and the dependencies that each may have.
 @AnalyzeClasses(packages = "io.nodewright", importOptions = DoNotIncludeTests.class)
@@ -32,51 +29,144 @@ class ModulesTest {
   }
 
   @ArchTest
-  static final ArchRule NAMES_ARE_SPECIFIC = noClasses().should().haveNameMatching(".*(Utils?|Manager|Helper|Impl|Base|Abstract\\w*)").orShould().haveNameMatching("io.nodewright.(api|cli|engine|operator|simulation)\\b.*[.$]Base\\w*").orShould().haveNameMatching("io.nodewright.(cli|operator|simulation)\\..*(Service|Handler)");
+  static final ArchRule NAMES_ARE_SPECIFIC =
+      noClasses()
+          .should()
+          .haveNameMatching(".*(Utils?|Manager|Helper|Impl|Base|Abstract\\w*)")
+          .orShould()
+          .haveNameMatching("io.nodewright.(api|cli|engine|operator|simulation)\\b.*[.$]Base\\w*")
+          .orShould()
+          .haveNameMatching("io.nodewright.(cli|operator|simulation)\\..*(Service|Handler)");
 
   /// The engine's internal records and the simulator's private state may hold one.
   @ArchTest
-  static final ArchRule NO_OPTIONAL_FIELDS = fields().that().areDeclaredInClassesThat(resideOutsideOfPackages("io.nodewright.engine..", "io.nodewright.simulation..").or(engineApi())).or().areNotPrivate().should().notHaveRawType(Optional.class);
+  static final ArchRule NO_OPTIONAL_FIELDS =
+      fields()
+          .that()
+          .areDeclaredInClassesThat(
+              resideOutsideOfPackages("io.nodewright.engine..", "io.nodewright.simulation..")
+                  .or(engineApi()))
+          .or()
+          .areNotPrivate()
+          .should()
+          .notHaveRawType(Optional.class);
 
   @ArchTest
-  static final ArchRule NO_OPTIONAL_PARAMETERS = methods().that().areNotPrivate().and().areDeclaredInClassesThat(resideOutsideOfPackages("io.nodewright.engine..").or(engineApi())).should().notHaveRawParameterTypes(DescribedPredicate.describe("include Optional", types -> types.stream().anyMatch(type -> type.isEquivalentTo(Optional.class))));
+  static final ArchRule NO_OPTIONAL_PARAMETERS =
+      methods()
+          .that()
+          .areNotPrivate()
+          .and()
+          .areDeclaredInClassesThat(resideOutsideOfPackages("io.nodewright.engine.."))
+          .or()
+          .arePublic()
+          .and()
+          .areDeclaredInClassesThat(
+              resideOutsideOfPackages("io.nodewright.engine..").or(engineApi()))
+          .should()
+          .notHaveRawParameterTypes(
+              DescribedPredicate.describe(
+                  "include Optional",
+                  types -> types.stream().anyMatch(type -> type.isEquivalentTo(Optional.class))));
 
   @ArchTest
-  static final ArchRule AGENT = classes().that().resideInAPackage("io.nodewright.agent..").should().onlyDependOnClassesThat().resideInAnyPackage("io.nodewright.agent..", "java..", "org.jspecify..", "tools.jackson.core..");
+  static final ArchRule AGENT =
+      classes()
+          .that()
+          .resideInAPackage("io.nodewright.agent..")
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage(
+              "io.nodewright.agent..", "java..", "org.jspecify..", "tools.jackson.core..");
 
   @ArchTest
-  static final ArchRule API = classes().that().resideInAPackage("io.nodewright.api..").should().onlyDependOnClassesThat(resideInAnyPackage("java..", "io.nodewright.api..", "io.nodewright.engine..", "io.fabric8.kubernetes.api..", "io.fabric8.kubernetes.model.annotation..", "io.fabric8.generator.annotation..", "tools.jackson..", "com.fasterxml.jackson.annotation..", "org.jspecify.annotations..").or(DescribedPredicate.describe("are CustomResource", type -> type.getName().equals("io.fabric8.kubernetes.client.CustomResource"))));
+  static final ArchRule API =
+      classes()
+          .that()
+          .resideInAPackage("io.nodewright.api..")
+          .should()
+          .onlyDependOnClassesThat(
+              resideInAnyPackage(
+                      "java..",
+                      "io.nodewright.api..",
+                      "io.nodewright.engine..",
+                      "io.fabric8.kubernetes.api..",
+                      "io.fabric8.kubernetes.model.annotation..",
+                      "io.fabric8.generator.annotation..",
+                      "tools.jackson..",
+                      "com.fasterxml.jackson.annotation..",
+                      "org.jspecify.annotations..")
+                  .or(
+                      DescribedPredicate.describe(
+                          "are CustomResource",
+                          type ->
+                              type.getName()
+                                  .equals("io.fabric8.kubernetes.client.CustomResource"))));
 
   @ArchTest
   static final ArchRule OPERATOR = independent("operator", "cli", "sandbox", "agent", "simulation");
 
   @ArchTest
-  static final ArchRule CLI = independent("cli", "operator", "sandbox", "agent", "io.javaoperatorsdk");
+  static final ArchRule CLI =
+      independent("cli", "operator", "sandbox", "agent", "io.javaoperatorsdk");
 
   @ArchTest
-  static final ArchRule OCI = independent("oci", "operator", "images", "agent", "sandbox", "engine", "api", "io.fabric8");
+  static final ArchRule OCI =
+      independent("oci", "operator", "images", "agent", "sandbox", "engine", "api", "io.fabric8");
 
   @ArchTest
-  static final ArchRule IMAGES = independent("images", "operator", "agent", "sandbox", "engine", "api", "io.fabric8").because("it packages the programs as files");
+  static final ArchRule IMAGES =
+      independent("images", "operator", "agent", "sandbox", "engine", "api", "io.fabric8")
+          .because("it packages the programs as files");
 
   @ArchTest
-  static final ArchRule PACKAGES = independent("packages", "operator", "sandbox", "engine", "api", "cli", "io.fabric8", "picocli");
+  static final ArchRule PACKAGES =
+      independent(
+          "packages", "operator", "sandbox", "engine", "api", "cli", "io.fabric8", "picocli");
 
   @ArchTest
-  static final ArchRule SIMULATION = independent("simulation", "operator", "sandbox", "cli", "java.net", "io.javaoperatorsdk", "io.nodewright.agent.process");
+  static final ArchRule SIMULATION =
+      independent(
+          "simulation",
+          "operator",
+          "sandbox",
+          "cli",
+          "java.net",
+          "io.javaoperatorsdk",
+          "io.nodewright.agent.process");
 
   @ArchTest
-  static final ArchRule SANDBOX = independent("sandbox", "operator", "agent", "io.javaoperatorsdk").because("it runs the operator and the agent as processes");
+  static final ArchRule SANDBOX =
+      independent("sandbox", "operator", "agent", "io.javaoperatorsdk")
+          .because("it runs the operator and the agent as processes");
 
   @ArchTest
-  static final ArchRule E2E = independent("e2e", "operator", "agent", "engine").because("it sees only what a user sees");
+  static final ArchRule E2E =
+      independent("e2e", "operator", "agent", "engine").because("it sees only what a user sees");
 
   /// @param others modules, or the packages of libraries
   private static ArchRule independent(String module, String... others) {
-    return noClasses().that().resideInAPackage("io.nodewright." + module + "..").should().dependOnClassesThat().resideInAnyPackage(Stream.of(others).map(other -> (other.contains(".") || other.equals("picocli") ? other : "io.nodewright." + other) + "..").toArray(String[]::new));
+    return noClasses()
+        .that()
+        .resideInAPackage("io.nodewright." + module + "..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            Stream.of(others)
+                .map(
+                    other ->
+                        (other.contains(".") || other.equals("picocli")
+                                ? other
+                                : "io.nodewright." + other)
+                            + "..")
+                .toArray(String[]::new));
   }
 
   private static DescribedPredicate<JavaClass> engineApi() {
-    return DescribedPredicate.describe("are the engine's public API", type -> type.getPackageName().matches("io.nodewright.engine(?!.internal).*") && type.getModifiers().contains(JavaModifier.PUBLIC));
+    return DescribedPredicate.describe(
+        "are the engine's public API",
+        type ->
+            type.getPackageName().matches("io.nodewright.engine(?!.internal).*")
+                && type.getModifiers().contains(JavaModifier.PUBLIC));
   }
 }

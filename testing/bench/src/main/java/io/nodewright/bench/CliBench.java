@@ -75,7 +75,7 @@ final class CliBench implements Callable<Integer> {
     measure(alone, "version", "--client-only");
     measure(alone, "--help");
     try (Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder))) {
-      sandbox.installKinds();
+      sandbox.installCrds();
       sandbox.apply(NODE_WRIGHT);
       register(sandbox);
       CliRun measured = new CliRun(executable, sandbox.kubeconfig());

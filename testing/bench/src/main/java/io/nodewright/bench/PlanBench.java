@@ -67,7 +67,7 @@ final class PlanBench implements Callable<Integer> {
     Path executable = plugin.executable();
     Path folder = Files.createTempDirectory("nodewright-bench");
     try (Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder))) {
-      sandbox.installKinds();
+      sandbox.installCrds();
       System.out.println("Target: 5 s per 1,000 nodes");
       System.out.printf(
           "%6s %7s %12s %12s %10s%n", "nodes", "budget", "best wall", "CPU", "resident");

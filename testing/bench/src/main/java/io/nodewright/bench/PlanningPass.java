@@ -1,8 +1,8 @@
 package io.nodewright.bench;
 
 import io.nodewright.engine.Decision;
+import io.nodewright.engine.DecisionCache;
 import io.nodewright.engine.Engine;
-import io.nodewright.engine.PlanMemory;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -47,7 +47,7 @@ public class PlanningPass {
   @Param public Change change = Change.NONE;
 
   private final Engine engine = new Engine();
-  private final PlanMemory memory = new PlanMemory();
+  private final DecisionCache memory = new DecisionCache();
   private PlanningFleet fleet = new PlanningFleet(0);
   private FleetSnapshot seen = fleet.snapshot(0);
   private List<Decision> decisions = List.of();

@@ -48,7 +48,7 @@ final class RunCommand implements Callable<Integer> {
       sandbox.images().addPackage(entry.getKey(), entry.getValue());
     }
     if (!size.operator()) {
-      sandbox.installKinds();
+      sandbox.installCrds();
       sandbox.createNamespace(OperatorProcess.NAMESPACE);
       sandbox.images().addAgent(AGENT_IMAGE);
       serve(shutdown);

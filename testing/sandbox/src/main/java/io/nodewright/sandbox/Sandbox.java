@@ -165,7 +165,7 @@ public final class Sandbox implements AutoCloseable {
 
   /// Installs the product's kinds, as far as they are on the class path, and returns when they can
   /// be used.
-  public void installKinds() throws IOException {
+  public void installCrds() throws IOException {
     Kinds.install(client);
   }
 
@@ -232,5 +232,11 @@ public final class Sandbox implements AutoCloseable {
         .withRequestRetryBackoffLimit(3)
         .withRequestTimeout(60_000)
         .build();
+  }
+
+  /// @deprecated use [#installCrds]
+  @Deprecated
+  public void installKinds() throws IOException {
+    installCrds();
   }
 }

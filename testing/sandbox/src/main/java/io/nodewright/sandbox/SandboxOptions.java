@@ -6,6 +6,7 @@ import io.nodewright.sandbox.binaries.KubernetesVersion;
 import io.nodewright.sandbox.hollow.HollowStep;
 import io.nodewright.sandbox.kubelet.BackOff;
 import io.nodewright.sandbox.kubelet.ContainerRuntime.Reporting;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -27,6 +28,8 @@ import java.util.TreeMap;
 /// @param audit whether the API server writes down each request, in `logs/audit.log`
 /// @param workloads whether ordinary workloads run too: there is a scheduler
 /// @param kubernetes the version of the control plane
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record SandboxOptions(
     Path folder,
     int nodes,
@@ -93,113 +96,42 @@ public record SandboxOptions(
 
   /// With `count` nodes that have a host of their own.
   public SandboxOptions withNodes(int count) {
-    return new SandboxOptions(
-        folder,
-        count,
-        hollowNodes,
-        labels,
-        backOff,
-        hollowRule,
-        hollowReporting,
-        audit,
-        workloads,
-        kubernetes);
+    return toBuilder().nodes(count).build();
   }
 
   /// With `count` nodes that only pretend.
   public SandboxOptions withHollowNodes(int count) {
-    return new SandboxOptions(
-        folder,
-        nodes,
-        count,
-        labels,
-        backOff,
-        hollowRule,
-        hollowReporting,
-        audit,
-        workloads,
-        kubernetes);
+    return toBuilder().hollowNodes(count).build();
   }
 
   /// With these labels on every node.
   public SandboxOptions withLabels(Map<String, String> all) {
-    return new SandboxOptions(
-        folder,
-        nodes,
-        hollowNodes,
-        all,
-        backOff,
-        hollowRule,
-        hollowReporting,
-        audit,
-        workloads,
-        kubernetes);
+    return toBuilder().labels(all).build();
   }
 
   /// With the kubelet's pauses multiplied by `scale`; 0.01 makes a 10-second back-off 100 ms.
   public SandboxOptions withBackOffScale(double scale) {
-    return new SandboxOptions(
-        folder,
-        nodes,
-        hollowNodes,
-        labels,
-        new BackOff(scale),
-        hollowRule,
-        hollowReporting,
-        audit,
-        workloads,
-        kubernetes);
+    return toBuilder().backOff(new BackOff(scale)).build();
   }
 
   /// With hollow nodes whose pretended runs `rule` decides on and of which so much is told.
   public SandboxOptions withHollow(HollowStep.Rule rule, Reporting reporting) {
-    return new SandboxOptions(
-        folder, nodes, hollowNodes, labels, backOff, rule, reporting, audit, workloads, kubernetes);
+    return toBuilder().hollowRule(rule).hollowReporting(reporting).build();
   }
 
   /// With each request to the API server written down.
   public SandboxOptions withAudit() {
-    return new SandboxOptions(
-        folder,
-        nodes,
-        hollowNodes,
-        labels,
-        backOff,
-        hollowRule,
-        hollowReporting,
-        true,
-        workloads,
-        kubernetes);
+    return toBuilder().audit(true).build();
   }
 
   /// With a scheduler, so that ordinary workloads run.
   public SandboxOptions withWorkloads() {
-    return new SandboxOptions(
-        folder,
-        nodes,
-        hollowNodes,
-        labels,
-        backOff,
-        hollowRule,
-        hollowReporting,
-        audit,
-        true,
-        kubernetes);
+    return toBuilder().workloads(true).build();
   }
 
   /// With a control plane of this version.
   public SandboxOptions withKubernetes(KubernetesVersion version) {
-    return new SandboxOptions(
-        folder,
-        nodes,
-        hollowNodes,
-        labels,
-        backOff,
-        hollowRule,
-        hollowReporting,
-        audit,
-        workloads,
-        version);
+    return toBuilder().kubernetes(version).build();
   }
 
   /// Installs the control plane and kubectl if they are missing, and returns their directory.
@@ -232,5 +164,9 @@ public record SandboxOptions(
 
   private boolean many() {
     return nodes + hollowNodes > MANY_NODES;
+  }
+
+  public SandboxOptionsBuilder toBuilder() {
+    return SandboxOptionsBuilder.builder(this);
   }
 }

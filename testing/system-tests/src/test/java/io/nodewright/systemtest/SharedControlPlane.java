@@ -3,7 +3,6 @@ package io.nodewright.systemtest;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -32,7 +31,7 @@ public final class SharedControlPlane implements ParameterResolver {
     TestFolder folder = new TestFolder();
     try {
       Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
-      sandbox.installKinds();
+      sandbox.installCrds();
       return new Running(sandbox, folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

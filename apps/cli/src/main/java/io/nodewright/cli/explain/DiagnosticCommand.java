@@ -32,36 +32,24 @@ public final class DiagnosticCommand {
           ofPackage;
       case WAITS_FOR_JOB_TO_GO, NAME_TAKEN, REFUSED, WAITS_FOR_WRITE ->
           node.isEmpty() ? resource : PLUGIN + "events " + node;
-      case WAITS_FOR_CORDON,
-          WAITS_FOR_PODS_TO_BE_SEEN,
-          WAITS_FOR_PROTECTED_PODS,
-          DRAINING,
-          POD_STUCK_TERMINATING,
-          LEFTOVER_POD,
-          DRAIN_TIMED_OUT ->
-          "kubectl get pods -A --field-selector spec.nodeName=" + node;
+
+      case LEFTOVER_POD -> "kubectl get pods -A --field-selector spec.nodeName=" + node;
       case POD_PENDING -> "kubectl describe jobs,pods -A -l " + Keys.NAME + "=" + nodeWright;
       case DRAIN_BLOCKED -> "kubectl get poddisruptionbudgets -A";
       case RECORD_TOO_LARGE, STATE_UNREADABLE, REBOOTED ->
           node.isEmpty() ? resource : "kubectl get node " + node + " -o yaml";
       case WAITS_FOR_TAINT -> node.isEmpty() ? resource : "kubectl describe node " + node;
       case MIGRATION_HELD -> PLUGIN + "migrate --check";
-      case MAINTENANCE_SLOT,
-          MAINTENANCE_WINDOW,
-          MAINTENANCE_BUDGET,
-          MAINTENANCE_TOPOLOGY,
-          MAINTENANCE_HEALTH,
-          MAINTENANCE_POLICY_INVALID,
-          MAINTENANCE_POLICY_UNREADABLE,
-          MAINTENANCE_CONTROL_PLANE,
-          OTHER_NODE_UNHEALTHY,
-          DRAIN_POSTPONED ->
-          "kubectl get maintenancepolicies -o wide";
-      case HEALTH_CHECK_PENDING, HEALTH_CHECK_FAILING, HEALTH_CHECK_TIMED_OUT ->
-          "kubectl describe node " + node;
+
       case WAITS_FOR_VOLUMES -> "kubectl get volumeattachments";
       case POLICY_MISSING -> "kubectl get deploymentpolicies";
-      default -> resource;
+      default ->
+          switch (verdict.reason().category()) {
+            case DRAIN -> "kubectl get pods -A --field-selector spec.nodeName=" + node;
+            case MAINTENANCE -> "kubectl get maintenancepolicies -o wide";
+            case HEALTH -> "kubectl describe node " + node;
+            case PROGRESS, STAGE, SCHEDULING, SPEC, NODE -> resource;
+          };
     };
   }
 }

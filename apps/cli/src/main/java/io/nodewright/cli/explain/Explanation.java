@@ -5,8 +5,8 @@ import io.nodewright.cli.cluster.Deployed;
 import io.nodewright.cli.cluster.Lister;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.Decision;
+import io.nodewright.engine.DecisionCache;
 import io.nodewright.engine.Engine;
-import io.nodewright.engine.PlanMemory;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeRecord;
@@ -122,7 +122,7 @@ public final class Explanation {
 
   /// The operator's backlog is unknown here, so this assumes that it is empty.
   private Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now) {
-    return engine.decide(snapshot, nodeWright, now, new PlanMemory(), Engine.MAX_BACKLOG);
+    return engine.decide(snapshot, nodeWright, now, new DecisionCache(), Engine.MAX_BACKLOG);
   }
 
   /// Adds what only the operator can know: start times, and requests that the API server rejected.

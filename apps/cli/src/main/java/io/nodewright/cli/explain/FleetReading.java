@@ -37,6 +37,7 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.PodsSeen;
 import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.Verdict;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -118,19 +119,7 @@ final class FleetReading {
         refused.put(node, refused(view, onNodes.getOrDefault(node, List.of()), now));
       }
     }
-    return new FleetSnapshot(
-        seen.settings(),
-        seen.nodes(),
-        seen.nodeWrights(),
-        seen.policies(),
-        seen.jobs(),
-        seen.configMaps(),
-        seen.metadata(),
-        seen.refusals(),
-        seen.busyNodes(),
-        new PodsSeen(onNodes, seen.pods().guarded(), refused),
-        seen.told(),
-        seen.maintenancePolicies());
+    return seen.toBuilder().pods(new PodsSeen(onNodes, seen.pods().guarded(), refused)).build();
   }
 
   private static List<Refused> refused(NodeView node, List<PodView> pods, Instant now) {
@@ -269,7 +258,7 @@ final class FleetReading {
       boolean held =
           nodeWrights.stream()
               .flatMap(each -> HeldNodes.of(each.status()).waits().stream())
-              .anyMatch(wait -> wait.reason().name().startsWith("MAINTENANCE_"));
+              .anyMatch(wait -> wait.reason().category() == Verdict.Category.MAINTENANCE);
       if (!e.notFound() && (held || !e.forbidden())) {
         throw e;
       }

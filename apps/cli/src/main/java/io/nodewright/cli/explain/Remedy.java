@@ -14,7 +14,7 @@ public final class Remedy {
   /// @param several whether it is said of several nodes at once, so that none can be named
   public static String of(String nodeWright, Verdict verdict, boolean several) {
     String node = several || verdict.node().isEmpty() ? "<node>" : verdict.node();
-    String release = verdict.release();
+    String release = verdict.remedy();
     return switch (verdict.reason()) {
       case PAUSED -> PLUGIN + "resume " + nodeWright;
       case DISABLED -> PLUGIN + "enable " + nodeWright;

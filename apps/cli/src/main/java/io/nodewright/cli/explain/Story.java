@@ -37,7 +37,7 @@ public final class Story {
       groups
           .computeIfAbsent(
               new Subject(
-                  verdict.packageName(), verdict.reason(), verdict.message(), verdict.release()),
+                  verdict.packageName(), verdict.reason(), verdict.message(), verdict.remedy()),
               _ -> new ArrayList<>())
           .add(each);
     }
@@ -72,7 +72,7 @@ public final class Story {
 
   private static Subject onNode(Finding each) {
     Verdict verdict = each.verdict();
-    return new Subject(verdict.node(), verdict.reason(), verdict.message(), verdict.release());
+    return new Subject(verdict.node(), verdict.reason(), verdict.message(), verdict.remedy());
   }
 
   private static void lines(
@@ -106,6 +106,7 @@ public final class Story {
       json.put("nodeName", verdict.node());
       json.put("package", verdict.packageName());
       json.put("reason", verdict.reason().name());
+      json.put("waitReason", verdict.reason().word());
       json.put("message", verdict.message());
       switch (verdict.since()) {
         case Since.At(var time) -> json.put("since", time.toString());

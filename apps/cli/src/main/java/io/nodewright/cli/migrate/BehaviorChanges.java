@@ -8,7 +8,7 @@ import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.node.NodeStates;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -74,8 +74,8 @@ final class BehaviorChanges {
   /// Reviews a node against the objects that were reviewed before.
   void node(Node node) {
     String name = node.getMetadata().getName();
-    Map<String, String> labels = Absent.map(node.getMetadata().getLabels());
-    Map<String, String> annotations = Absent.map(node.getMetadata().getAnnotations());
+    Map<String, String> labels = NullDefaults.map(node.getMetadata().getLabels());
+    Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
     for (Subject each : subjects) {
       NodeWrightSpec spec = each.view().spec();
       if (spec.nodeSelector().matches(labels)
@@ -139,7 +139,7 @@ final class BehaviorChanges {
       return Stream.of("nodes that do not run Linux are skipped");
     }
     return Stream.ofNullable(node.getSpec())
-        .flatMap(each -> Absent.list(each.getTaints()).stream())
+        .flatMap(each -> NullDefaults.list(each.getTaints()).stream())
         .map(Tolerations::read)
         .filter(
             taint ->

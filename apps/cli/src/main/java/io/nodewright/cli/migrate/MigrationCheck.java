@@ -12,7 +12,7 @@ import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.LegacyPods;
 import io.nodewright.api.legacy.LegacyRules;
 import io.nodewright.api.legacy.MigrationHold;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.ApiServer;
 import java.util.ArrayList;
@@ -157,7 +157,7 @@ public final class MigrationCheck {
 
   private void count(Node node) {
     String prefix = LegacyKeys.of(Keys.nodeState(""));
-    Map<String, String> annotations = Absent.map(node.getMetadata().getAnnotations());
+    Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
     for (String key : annotations.keySet()) {
       if (key.startsWith(prefix)) {
         String name = key.substring(prefix.length());

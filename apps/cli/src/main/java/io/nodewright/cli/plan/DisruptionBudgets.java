@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
 import io.fabric8.kubernetes.client.readiness.Readiness;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.engine.drain.BlockReason;
 import io.nodewright.engine.rollout.LabelSelector;
@@ -57,12 +57,12 @@ final class DisruptionBudgets {
     }
     Entry only = matching.getFirst();
     PodDisruptionBudgetStatus status = only.budget().getStatus();
-    int healthy = Absent.number(status.getCurrentHealthy(), 0);
-    int required = Absent.number(status.getDesiredHealthy(), 0);
+    int healthy = NullDefaults.number(status.getCurrentHealthy(), 0);
+    int required = NullDefaults.number(status.getDesiredHealthy(), 0);
     boolean evictsUnhealthy =
         "AlwaysAllow".equals(only.budget().getSpec().getUnhealthyPodEvictionPolicy())
             || (required > 0 && healthy >= required);
-    if (Absent.number(status.getDisruptionsAllowed(), 0) > 0
+    if (NullDefaults.number(status.getDisruptionsAllowed(), 0) > 0
         || (evictsUnhealthy && !Readiness.isPodReady(pod))) {
       return Optional.empty();
     }

@@ -119,22 +119,14 @@ final class FastForward {
 
   /// The engine would look for every node that a status names.
   private static PublishedStatus restrict(PublishedStatus status, Set<String> nodes) {
-    return new PublishedStatus(
-        status.status(),
-        status.present(),
-        status.observedGeneration(),
-        restrict(status.nodeStatus(), nodes),
-        restrict(status.nodeState(), nodes),
-        status.nodesInProgress(),
-        status.completeNodes(),
-        status.packageList(),
-        status.conditions(),
-        restrict(status.nodePriority(), nodes),
-        status.nodeOrderOffset(),
-        restrict(status.nodeOrder(), nodes),
-        restrict(status.nodeBootIds(), nodes),
-        status.configUpdates(),
-        status.compartments());
+    return status.toBuilder()
+        .nodeStatus(restrict(status.nodeStatus(), nodes))
+        .nodeState(restrict(status.nodeState(), nodes))
+        .nodePriority(restrict(status.nodePriority(), nodes))
+        .nodeOrder(restrict(status.nodeOrder(), nodes))
+        .nodeBootIds(restrict(status.nodeBootIds(), nodes))
+        .compartments(status.compartments())
+        .build();
   }
 
   private static <V> SortedMap<String, V> restrict(Map<String, V> all, Set<String> nodes) {

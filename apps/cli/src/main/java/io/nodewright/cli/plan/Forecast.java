@@ -3,8 +3,8 @@ package io.nodewright.cli.plan;
 import io.nodewright.api.legacy.MigrationHold;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.engine.Decision;
+import io.nodewright.engine.DecisionCache;
 import io.nodewright.engine.Engine;
-import io.nodewright.engine.PlanMemory;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -51,7 +51,7 @@ final class Forecast {
           Reason.MAINTENANCE_CONTROL_PLANE);
 
   private final Engine engine = new Engine();
-  private final PlanMemory memory = new PlanMemory();
+  private final DecisionCache memory = new DecisionCache();
   private final ClusterModel cluster;
   private final Map<String, RolloutLog> logs = new LinkedHashMap<>();
   private final Map<String, Decision> latest = new HashMap<>();

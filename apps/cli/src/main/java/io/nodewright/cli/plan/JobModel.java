@@ -62,26 +62,12 @@ final class JobModel {
       Instant now) {
     String name = "planned-" + ++created;
     put(
-        new JobFacts(
-            key,
-            name,
-            name,
-            owner,
-            now,
-            now,
-            new JobPhase.Unfinished(),
-            false,
-            false,
-            false,
-            false,
-            0,
-            template,
-            covers,
-            -1,
-            false,
-            new TreeSet<>(),
-            run,
-            List.of()));
+        JobFacts.builder(key, name, name, now)
+            .ownerUid(owner)
+            .template(template)
+            .covers(covers)
+            .run(run)
+            .build());
   }
 
   /// Completes the running Jobs and returns them.
@@ -96,15 +82,15 @@ final class JobModel {
   }
 
   void end(JobFacts seen, JobPhase phase) {
-    edit(seen, job -> copy(job, phase, job.processed(), job.suspended()));
+    edit(seen, job -> job.toBuilder().phase(phase).build());
   }
 
   void suspend(JobFacts seen, boolean suspended) {
-    edit(seen, job -> copy(job, job.phase(), job.processed(), suspended).withAttempts(List.of()));
+    edit(seen, job -> job.toBuilder().suspended(suspended).attempts(List.of()).build());
   }
 
   void markProcessed(JobFacts seen) {
-    edit(seen, job -> copy(job, job.phase(), true, job.suspended()));
+    edit(seen, job -> job.toBuilder().processed(true).hasTtl(true).build());
   }
 
   private void edit(JobFacts seen, UnaryOperator<JobFacts> change) {
@@ -130,28 +116,5 @@ final class JobModel {
     } else {
       byNode.put(node, jobs);
     }
-  }
-
-  private static JobFacts copy(JobFacts job, JobPhase phase, boolean processed, boolean suspended) {
-    return new JobFacts(
-        job.key(),
-        job.name(),
-        job.uid(),
-        job.ownerUid(),
-        job.created(),
-        job.activeSince(),
-        phase,
-        processed,
-        suspended,
-        job.deleting(),
-        processed || job.hasTtl(),
-        job.failedAttempts(),
-        job.template(),
-        job.covers(),
-        job.restartAllowance(),
-        job.restartLimitExceeded(),
-        job.told(),
-        job.run(),
-        job.attempts());
   }
 }

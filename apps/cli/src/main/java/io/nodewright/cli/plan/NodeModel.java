@@ -8,7 +8,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.node.JsonPatch;
 import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.node.PatchOperation;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.snapshot.NodeRecord;
@@ -38,7 +38,7 @@ final class NodeModel {
     // Volumes are assumed to detach with their pods.
     node.getStatus().setVolumesAttached(List.of());
     node.getStatus().setVolumesInUse(List.of());
-    if (!Absent.flag(node.getSpec().getUnschedulable(), false)) {
+    if (!NullDefaults.flag(node.getSpec().getUnschedulable(), false)) {
       node.getMetadata().setManagedFields(List.of());
     }
     objects.put(node.getMetadata().getName(), node);

@@ -2,9 +2,10 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.cli.cluster.NodeWrights;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.NodeWrightViewBuilder;
 import io.nodewright.engine.status.PublishedStatus;
 import java.util.SortedMap;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// The NodeWrights of a forecast.
 final class NodeWrightModel {
@@ -22,15 +23,20 @@ final class NodeWrightModel {
   /// status stays as it was read with the nodes.
   boolean apply(NodeWrightView wanted) {
     NodeWrightView before = views.find(wanted.name()).orElse(wanted);
-    Draft draft = new Draft(before);
-    draft.desired = wanted;
-    return views.put(wanted.name(), draft.build());
+    return store(
+        before,
+        before.toBuilder()
+            .paused(wanted.paused())
+            .disabled(wanted.disabled())
+            .spec(wanted.spec())
+            .specProblems(wanted.specProblems())
+            .build());
   }
 
   void delete(String name) {
     NodeWrightView view = views.find(name).orElseThrow(() -> NodeWrights.missing(name));
     if (view.finalizer()) {
-      edit(view, draft -> draft.deleting = true);
+      edit(view, builder -> builder.deleting(true));
     } else {
       remove(view);
     }
@@ -41,65 +47,35 @@ final class NodeWrightModel {
   }
 
   void addFinalizer(NodeWrightView view) {
-    edit(view, draft -> draft.finalizer = true);
+    edit(view, builder -> builder.finalizer(true));
   }
 
   void stampVersion(NodeWrightView view, String version) {
-    edit(view, draft -> draft.version = version);
+    edit(view, builder -> builder.operatorVersion(version));
   }
 
   void recordStops(NodeWrightView view, SortedMap<String, Integer> stopped) {
-    edit(view, draft -> draft.stopped = stopped);
+    edit(view, builder -> builder.stoppedCompartments(stopped));
   }
 
   void writeStatus(NodeWrightView view, PublishedStatus status) {
-    edit(view, draft -> draft.status = status);
+    edit(view, builder -> builder.status(status));
   }
 
-  private void edit(NodeWrightView view, Consumer<Draft> change) {
-    Draft draft = new Draft(views.find(view.name()).orElseThrow());
-    change.accept(draft);
-    add(draft.build());
+  private void edit(NodeWrightView view, UnaryOperator<NodeWrightViewBuilder> change) {
+    NodeWrightView before = views.find(view.name()).orElseThrow();
+    store(before, change.apply(before.toBuilder()).build());
   }
 
-  private static final class Draft {
-    private final NodeWrightView before;
-    private NodeWrightView desired;
-    private boolean deleting;
-    private boolean finalizer;
-    private String version;
-    private PublishedStatus status;
-    private SortedMap<String, Integer> stopped;
-
-    Draft(NodeWrightView view) {
-      before = view;
-      desired = view;
-      deleting = view.deleting();
-      finalizer = view.finalizer();
-      version = view.operatorVersion();
-      status = view.status();
-      stopped = view.stoppedCompartments();
-    }
-
-    NodeWrightView build() {
-      boolean sameGeneration =
-          desired.spec().equals(before.spec()) && deleting == before.deleting();
-      return new NodeWrightView(
-          before.name(),
-          before.uid().isEmpty() ? "planned" : before.uid(),
-          before.resourceVersion(),
-          Math.max(1, before.generation()) + (sameGeneration ? 0 : 1),
-          before.created(),
-          desired.paused(),
-          desired.disabled(),
-          deleting,
-          finalizer,
-          version,
-          desired.spec(),
-          desired.specProblems(),
-          status,
-          stopped,
-          before.deletingDependents());
-    }
+  /// Sets the UID and the generation, as the API server would.
+  private boolean store(NodeWrightView before, NodeWrightView after) {
+    boolean sameGeneration =
+        after.spec().equals(before.spec()) && after.deleting() == before.deleting();
+    return views.put(
+        after.name(),
+        after.toBuilder()
+            .uid(before.uid().isEmpty() ? "planned" : before.uid())
+            .generation(Math.max(1, before.generation()) + (sameGeneration ? 0 : 1))
+            .build());
   }
 }

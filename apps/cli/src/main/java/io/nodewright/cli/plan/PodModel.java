@@ -1,9 +1,9 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.engine.drain.Barrier;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.drain.ProtectedPods;
 import io.nodewright.engine.drain.Refused;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.NodeView;
@@ -106,7 +106,7 @@ final class PodModel {
   boolean unblock(Verdict.Reason reason, NodeView node, NodeWrightView nodeWright) {
     String name = node.name();
     if (reason == Verdict.Reason.WAITS_FOR_PROTECTED_PODS) {
-      List<PodRef> holding = Barrier.holding(nodeWright.spec().protectedPods(), on(name));
+      List<PodRef> holding = ProtectedPods.holding(nodeWright.spec().protectedPods(), on(name));
       return remove(name, pod -> holding.contains(pod.ref()));
     }
     if (reason == Verdict.Reason.POD_STUCK_TERMINATING) {

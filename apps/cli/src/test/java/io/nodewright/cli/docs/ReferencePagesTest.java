@@ -28,6 +28,11 @@ class ReferencePagesTest {
   }
 
   @Test
+  void events() throws IOException {
+    assertCurrent("events.md", EventReference.render());
+  }
+
+  @Test
   void settings() throws IOException, InvalidSettings {
     assertCurrent("settings.md", SettingsReference.render());
   }

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.nodewright.api.Keys;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.SandboxNode;
@@ -107,7 +107,7 @@ final class RolloutObserver implements AutoCloseable {
 
   private synchronized void nodeChanged(Node node) {
     String name = node.getMetadata().getName();
-    if (Absent.flag(node.getSpec().getUnschedulable(), false)) {
+    if (NullDefaults.flag(node.getSpec().getUnschedulable(), false)) {
       if (cordoned.add(name)) {
         mostCordoned = Math.max(mostCordoned, cordoned.size());
         reach(Moment.NODE_CORDONED);

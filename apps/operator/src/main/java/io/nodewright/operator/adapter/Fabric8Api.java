@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
@@ -55,7 +55,7 @@ public final class Fabric8Api implements KubeApi {
       KubernetesResourceList<T> page = select(requests.forRead(), query).list(options);
       page.getItems().forEach(action);
       options.setContinue(page.getMetadata().getContinue());
-    } while (!Absent.text(options.getContinue()).isEmpty());
+    } while (!NullDefaults.text(options.getContinue()).isEmpty());
   }
 
   @Override
@@ -80,7 +80,7 @@ public final class Fabric8Api implements KubeApi {
     ObjectMeta pod = eviction.getMetadata();
     // Admission webhooks learn of a dry run from the query, not from the body.
     String query =
-        Absent.list(eviction.getDeleteOptions().getDryRun()).isEmpty() ? "" : "?dryRun=All";
+        NullDefaults.list(eviction.getDeleteOptions().getDryRun()).isEmpty() ? "" : "?dryRun=All";
     requests.send(
         "POST", Ref.pod(pod.getNamespace(), pod.getName()).path() + "/eviction" + query, eviction);
   }

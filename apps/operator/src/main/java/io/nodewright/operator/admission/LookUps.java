@@ -12,7 +12,7 @@ import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.snapshot.PolicyView;
 import java.net.HttpURLConnection;
@@ -92,7 +92,7 @@ final class LookUps {
 
   /// Reads an API path; a missing node if it is not found.
   JsonNode json(String path) {
-    return JsonMapper.shared().readTree(Absent.text(client.raw(path)));
+    return JsonMapper.shared().readTree(NullDefaults.text(client.raw(path)));
   }
 
   private static boolean names(NodeWrightSpec spec, String policy) {

@@ -3,7 +3,7 @@ package io.nodewright.operator.certificates;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
@@ -25,7 +25,7 @@ final class CertificateSecret {
   ///
   /// @throws UnusableCertificate when that cannot be served
   static ServingCertificate read(Secret stored) throws UnusableCertificate {
-    Map<String, String> data = Absent.map(stored.getData());
+    Map<String, String> data = NullDefaults.map(stored.getData());
     List<X509Certificate> chain = new ArrayList<>(Pem.certificates(bytes(data, CHAIN)));
     if (chain.isEmpty()) {
       throw new UnusableCertificate(CHAIN + " is missing");
@@ -41,7 +41,8 @@ final class CertificateSecret {
 
   /// The Service that it was made for; empty when it does not say.
   static String service(Secret stored) {
-    return Absent.text(Absent.map(stored.getMetadata().getAnnotations()).get(Keys.SERVICE));
+    return NullDefaults.text(
+        NullDefaults.map(stored.getMetadata().getAnnotations()).get(Keys.SERVICE));
   }
 
   /// The Secret with this content in place of what it had; labels and other annotations stay.
@@ -70,7 +71,7 @@ final class CertificateSecret {
 
   private static byte[] bytes(Map<String, String> data, String key) throws UnusableCertificate {
     try {
-      return Base64.getDecoder().decode(Absent.text(data.get(key)));
+      return Base64.getDecoder().decode(NullDefaults.text(data.get(key)));
     } catch (IllegalArgumentException e) {
       throw new UnusableCertificate(key + " is not base64");
     }

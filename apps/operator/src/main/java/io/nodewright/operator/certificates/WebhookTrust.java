@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhoo
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.WebhookClientConfig;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -155,11 +155,11 @@ final class WebhookTrust {
   }
 
   private static List<ValidatingWebhook> webhooks(ValidatingWebhookConfiguration configuration) {
-    return Absent.list(configuration.getWebhooks());
+    return NullDefaults.list(configuration.getWebhooks());
   }
 
   private static List<MutatingWebhook> webhooks(MutatingWebhookConfiguration configuration) {
-    return Absent.list(configuration.getWebhooks());
+    return NullDefaults.list(configuration.getWebhooks());
   }
 
   private boolean callsUs(WebhookClientConfig target) {
@@ -171,7 +171,8 @@ final class WebhookTrust {
   private static String bundle(WebhookClientConfig target) {
     try {
       return new String(
-          Base64.getDecoder().decode(Absent.text(target.getCaBundle())), StandardCharsets.UTF_8);
+          Base64.getDecoder().decode(NullDefaults.text(target.getCaBundle())),
+          StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
       return "";
     }

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Version;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import org.jspecify.annotations.Nullable;
 
 /// A legacy object as the informers cache it: metadata and overall status. The spec is not parsed,
@@ -33,6 +33,6 @@ public abstract class LegacyObject extends CustomResource<Void, LegacyObject.Rol
 
   /// `status.status`; empty if no Skyhook operator ever reconciled the object.
   String rolloutStatus() {
-    return getStatus() == null ? "" : Absent.text(getStatus().status());
+    return getStatus() == null ? "" : NullDefaults.text(getStatus().status());
   }
 }

@@ -19,7 +19,7 @@ import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.LegacyNodeState;
 import io.nodewright.api.node.CordonClaims;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.port.Failure;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.List;
@@ -147,7 +147,7 @@ final class LegacyState {
     String path =
         "/api/v1/namespaces/%s/configmaps/%s".formatted(meta.getNamespace(), meta.getName());
     ConfigMap patched = context.writes().patch(path, PatchType.JSON_MERGE, patch, ConfigMap.class);
-    Map<String, String> labels = Absent.map(patched.getMetadata().getLabels());
+    Map<String, String> labels = NullDefaults.map(patched.getMetadata().getLabels());
     if (labels.containsKey(Keys.NAME)) {
       context.caches().configMaps().answered(patched);
     }
@@ -171,7 +171,7 @@ final class LegacyState {
               .flatMap(Optional::stream)
               .toList();
       denial = denial.or(() -> denials.stream().findFirst());
-      next = Absent.text(page.getMetadata().getContinue());
+      next = NullDefaults.text(page.getMetadata().getContinue());
     } while (!next.isEmpty());
     if (denial.isPresent()) {
       throw denial.get();

@@ -10,6 +10,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.controller.port.FenceClosed;
 import io.nodewright.controller.publish.Utf8;
+import io.nodewright.engine.action.EventType;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -30,38 +31,36 @@ record MigrationEvents(MigrationContext context) {
         .addKeyValue("kind", source.getKind())
         .addKeyValue("object", source.getMetadata().getName())
         .log(note);
-    record(
-        source,
-        new EventBuilder().withType("Warning").withReason("MirrorFailed").withAction("Mirror"),
-        note);
+    record(source, EventType.MIRROR_FAILED, note);
   }
 
-  void progress(NodeWright nodeWright, String action, String note) {
+  void progress(NodeWright nodeWright, EventType type, String note) {
     LOG.atInfo().addKeyValue("nodewright", nodeWright.getMetadata().getName()).log(note);
-    record(
-        nodeWright,
-        new EventBuilder().withType("Normal").withReason("Migration").withAction(action),
-        note);
+    record(nodeWright, type, note);
   }
 
-  private void record(HasMetadata object, EventBuilder event, String note) {
+  private void record(HasMetadata object, EventType type, String note) {
     ObjectMeta meta = object.getMetadata();
-    event
-        .withNewMetadata()
-        .withGenerateName(meta.getName() + "-")
-        .withNamespace("default")
-        .endMetadata()
-        .withEventTime(new MicroTime(MICROSECONDS.format(Instant.now())))
-        .withReportingController(Keys.REPORTING_CONTROLLER)
-        .withReportingInstance(context.instance())
-        .withNote(Utf8.shorten(note, MAX_NOTE_BYTES))
-        .withRegarding(
-            new ObjectReferenceBuilder()
-                .withApiVersion(object.getApiVersion())
-                .withKind(object.getKind())
-                .withName(meta.getName())
-                .withUid(meta.getUid())
-                .build());
+    EventBuilder event =
+        new EventBuilder()
+            .withType(type.warning() ? "Warning" : "Normal")
+            .withReason(type.reason())
+            .withAction(type.action())
+            .withNewMetadata()
+            .withGenerateName(meta.getName() + "-")
+            .withNamespace("default")
+            .endMetadata()
+            .withEventTime(new MicroTime(MICROSECONDS.format(Instant.now())))
+            .withReportingController(Keys.REPORTING_CONTROLLER)
+            .withReportingInstance(context.instance())
+            .withNote(Utf8.shorten(note, MAX_NOTE_BYTES))
+            .withRegarding(
+                new ObjectReferenceBuilder()
+                    .withApiVersion(object.getApiVersion())
+                    .withKind(object.getKind())
+                    .withName(meta.getName())
+                    .withUid(meta.getUid())
+                    .build());
     try {
       context.writes().forWrite().resource(event.build()).create();
     } catch (FenceClosed | KubernetesClientException e) {

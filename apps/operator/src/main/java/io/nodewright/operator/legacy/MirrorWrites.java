@@ -8,7 +8,7 @@ import io.nodewright.api.legacy.Conversion;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.net.URLEncoder;
@@ -50,7 +50,7 @@ record MirrorWrites(MigrationContext context) {
 
   /// Removes the Skyhook operator's finalizer, which nothing else would remove.
   void removeFinalizer(LegacyKind kind, ObjectMeta source) {
-    List<String> finalizers = new ArrayList<>(Absent.list(source.getFinalizers()));
+    List<String> finalizers = new ArrayList<>(NullDefaults.list(source.getFinalizers()));
     if (finalizers.remove(Keys.LEGACY_FINALIZER)) {
       if (kind == LegacyKind.SKYHOOK) {
         context.caches().nodeWrights().view(source.getName()).ifPresent(this::adoptBeforeDeletion);

@@ -8,9 +8,10 @@ import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.LegacyPods;
 import io.nodewright.api.legacy.MigrationHold;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
 import io.nodewright.api.value.Times;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Texts;
@@ -148,7 +149,7 @@ final class Takeover implements Runnable {
     if (phase == Phase.PRUNED && unfinishedPods.isEmpty()) {
       events.progress(
           stamp(Keys.LEGACY_PRUNED_AT),
-          "Pruned",
+          EventType.PRUNED,
           "The rollback window has ended; removed the Skyhook's node state and package pods");
       phase = Phase.DONE;
     }
@@ -156,7 +157,7 @@ final class Takeover implements Runnable {
 
   private void adopt(NodeWrightView nodeWright) {
     NodeWright stored = context.client().resources(NodeWright.class).withName(name).require();
-    Map<String, String> annotations = Absent.map(stored.getMetadata().getAnnotations());
+    Map<String, String> annotations = NullDefaults.map(stored.getMetadata().getAnnotations());
     if (annotations.containsKey(Keys.LEGACY_PRUNED_AT) || !replacesSkyhook(annotations)) {
       phase = Phase.DONE;
       return;
@@ -170,13 +171,13 @@ final class Takeover implements Runnable {
       int nodes = state.adoptNodes(name);
       events.progress(
           stamp(Keys.LEGACY_MIGRATED_AT),
-          "Adopted",
+          EventType.ADOPTED,
           "Adopted the Skyhook's state on %d node(s)".formatted(nodes));
     }
     if (!unfinishedPods.isEmpty()) {
       events.progress(
           stored,
-          "WaitingForPods",
+          EventType.WAITING_FOR_PODS,
           "No stage starts on %s until the Skyhook's package pods there finish or are deleted (kubectl get pods -A -l %s=%s)"
               .formatted(Texts.some(occupiedNodes()), Keys.LEGACY_NAME, name));
     }

@@ -4,6 +4,7 @@ import io.nodewright.api.job.JobSettings;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.operator.certificates.CertificateSource;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,8 @@ import java.util.SortedMap;
 /// @param prometheus the server that health checks query
 /// @param effective each variable with the text that holds, for the log; there are no secrets
 /// @param warnings what was set and is not read
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record OperatorSettings(
     String namespace,
     boolean leaderElection,
@@ -127,42 +130,49 @@ public record OperatorSettings(
 
   // Problems are reported in this order.
   private static OperatorSettings read(Variables from, List<String> warnings) {
-    return new OperatorSettings(
-        from.read("NAMESPACE", "nodewright", Rules::dnsLabel),
-        from.read("LEADER_ELECTION", "true", Rules::bool),
-        from.read("LOG_LEVEL", "info", Rules::logLevel),
-        from.read("METRICS_PORT", ":8443", Rules::listen),
-        from.read("PROBE_PORT", ":8081", Rules::listenAt),
-        from.read("ENABLE_WEBHOOKS", "true", Rules::bool),
-        from.read("WEBHOOK_SECRET_NAME", "webhook-cert", Rules::objectName),
-        from.read("WEBHOOK_SERVICE_NAME", "nodewright-webhook-service", Rules::serviceName),
-        from.read("WEBHOOK_PORT", ":9443", Rules::listen),
-        from.read("WEBHOOK_CERTIFICATES", "operator", Rules::certificateSource),
-        from.read("KUBERNETES_CLUSTER_DOMAIN", "cluster.local", Rules::objectName),
-        from.read("IMAGE_PULL_SECRET", "", Rules::objectNames),
-        from.required("AGENT_IMAGE", Rules::image),
-        from.read("COPY_DIR_ROOT", "/var/lib/skyhook", Rules::hostDirectory),
-        from.read("AGENT_LOG_ROOT", "/var/log/skyhook", Rules::hostDirectory),
-        from.read("REAPPLY_ON_REBOOT", "false", Rules::bool),
-        from.read("LEGACY_CLEANUP_DELAY", "24h", text -> Rules.duration(text, "0", "24h")),
-        from.read("JOB_TTL_SUCCEEDED", "1h", text -> Rules.duration(text, "1m", "1h")),
-        from.read("JOB_TTL_FAILED", "24h", text -> Rules.duration(text, "1m", "24h")),
-        from.read("JOB_STAGE_TIMEOUT", "1h", text -> Rules.duration(text, "0", "1h")),
-        from.read("JOB_BACKOFF_LIMIT", "3", Rules::count),
-        from.read("PUBLISH_LEGACY_METRICS", "true", Rules::bool),
-        from.read("DEFAULT_INTERVAL", "10m", text -> Rules.duration(text, "1m", "10m")),
-        from.read("INTERRUPT_MEMORY", "256Mi", Rules::positiveQuantity),
-        from.read("LEGACY_ENABLED", "true", Rules::bool),
-        from.read(
-            "RUNTIME_REQUIRED_TAINT",
-            "nodewright.nvidia.com=runtime-required:NoSchedule",
-            Rules::taint),
-        from.read("PACKAGE_PRIORITY_CLASS_NAME", "", Rules::objectNameOrNone),
-        from.read("PACKAGE_PULL_POLICY", "Always", Rules::pullPolicy),
-        from.read("RECONCILE_STALL_TIMEOUT", "2m", text -> Rules.duration(text, "5s", "2m")),
-        PrometheusSettings.read(from),
-        from.effective(),
-        warnings);
+    return OperatorSettingsBuilder.builder()
+        .namespace(from.read("NAMESPACE", "nodewright", Rules::dnsLabel))
+        .leaderElection(from.read("LEADER_ELECTION", "true", Rules::bool))
+        .logLevel(from.read("LOG_LEVEL", "info", Rules::logLevel))
+        .metrics(from.read("METRICS_PORT", ":8443", Rules::listen))
+        .probes(from.read("PROBE_PORT", ":8081", Rules::listenAt))
+        .webhooks(from.read("ENABLE_WEBHOOKS", "true", Rules::bool))
+        .webhookSecret(from.read("WEBHOOK_SECRET_NAME", "webhook-cert", Rules::objectName))
+        .webhookService(
+            from.read("WEBHOOK_SERVICE_NAME", "nodewright-webhook-service", Rules::serviceName))
+        .webhookListen(from.read("WEBHOOK_PORT", ":9443", Rules::listen))
+        .certificateSource(from.read("WEBHOOK_CERTIFICATES", "operator", Rules::certificateSource))
+        .clusterDomain(from.read("KUBERNETES_CLUSTER_DOMAIN", "cluster.local", Rules::objectName))
+        .imagePullSecret(from.read("IMAGE_PULL_SECRET", "", Rules::objectNames))
+        .agentImage(from.required("AGENT_IMAGE", Rules::image))
+        .copyDirRoot(from.read("COPY_DIR_ROOT", "/var/lib/skyhook", Rules::hostDirectory))
+        .agentLogRoot(from.read("AGENT_LOG_ROOT", "/var/log/skyhook", Rules::hostDirectory))
+        .reapplyOnReboot(from.read("REAPPLY_ON_REBOOT", "false", Rules::bool))
+        .legacyCleanupDelay(
+            from.read("LEGACY_CLEANUP_DELAY", "24h", text -> Rules.duration(text, "0", "24h")))
+        .ttlSucceeded(
+            from.read("JOB_TTL_SUCCEEDED", "1h", text -> Rules.duration(text, "1m", "1h")))
+        .ttlFailed(from.read("JOB_TTL_FAILED", "24h", text -> Rules.duration(text, "1m", "24h")))
+        .stageTimeout(from.read("JOB_STAGE_TIMEOUT", "1h", text -> Rules.duration(text, "0", "1h")))
+        .backoffLimit(from.read("JOB_BACKOFF_LIMIT", "3", Rules::count))
+        .publishLegacyMetrics(from.read("PUBLISH_LEGACY_METRICS", "true", Rules::bool))
+        .idleInterval(
+            from.read("DEFAULT_INTERVAL", "10m", text -> Rules.duration(text, "1m", "10m")))
+        .interruptMemory(from.read("INTERRUPT_MEMORY", "256Mi", Rules::positiveQuantity))
+        .legacyEnabled(from.read("LEGACY_ENABLED", "true", Rules::bool))
+        .runtimeRequiredTaint(
+            from.read(
+                "RUNTIME_REQUIRED_TAINT",
+                "nodewright.nvidia.com=runtime-required:NoSchedule",
+                Rules::taint))
+        .packagePriorityClass(from.read("PACKAGE_PRIORITY_CLASS_NAME", "", Rules::objectNameOrNone))
+        .packagePullPolicy(from.read("PACKAGE_PULL_POLICY", "Always", Rules::pullPolicy))
+        .stallTimeout(
+            from.read("RECONCILE_STALL_TIMEOUT", "2m", text -> Rules.duration(text, "5s", "2m")))
+        .prometheus(PrometheusSettings.read(from))
+        .effective(from.effective())
+        .warnings(warnings)
+        .build();
   }
 
   private static List<String> warnings(Map<String, String> environment) {

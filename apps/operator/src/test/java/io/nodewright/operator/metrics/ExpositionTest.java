@@ -41,7 +41,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ExpositionTest {
 
   private static final Path GOLDEN =
-      Path.of(System.getProperty("project.root", "../.."), "apps/operator/src/test/resources/golden");
+      Path.of(
+          System.getProperty("project.root", "../.."), "apps/operator/src/test/resources/golden");
   private static final String STATUS =
       "complete blocked waiting disabled paused in_progress erroring unknown";
   private static final String STATE = "complete in_progress skipped erroring unknown";

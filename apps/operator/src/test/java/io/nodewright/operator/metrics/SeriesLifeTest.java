@@ -52,7 +52,7 @@ class SeriesLifeTest {
             waits,
             idle.status(),
             List.of(),
-            idle.lookAgainAt()));
+            idle.requeueAt()));
     assertEquals(Set.of("StageFailed"), scrape().values("nodewright_waiting_nodes", "reason"));
 
     pass(aNodeWright());
@@ -118,8 +118,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName(
-      "old labels are gone in the pass that sees another policy, compartment, strategy")
+  @DisplayName("old labels are gone in the pass that sees another policy, compartment, strategy")
   void policy() {
     pass(aNodeWright().compartment("__default__", aCompartment(BatchState.FIRST)));
     assertEquals(Set.of("legacy"), scrape().values(ROLLOUT, "policy_name"));

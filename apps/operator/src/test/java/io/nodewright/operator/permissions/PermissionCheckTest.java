@@ -28,8 +28,7 @@ class PermissionCheckTest {
   }
 
   @Test
-  @DisplayName(
-      "of several missing verbs of a resource one line is said; groups count apart")
+  @DisplayName("of several missing verbs of a resource one line is said; groups count apart")
   void oneLineForEachResource() throws InvalidSettings {
     List<String> lines =
         PermissionCheck.missing(needed(), right -> !right.resource().equals("events"));

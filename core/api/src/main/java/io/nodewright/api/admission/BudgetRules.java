@@ -1,7 +1,7 @@
 package io.nodewright.api.admission;
 
 import io.nodewright.api.v1alpha1.InterruptionBudget;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.List;
 
 /// One source of concurrency: percent or count, and neither beside a policy.
@@ -23,7 +23,7 @@ final class BudgetRules {
   static List<Violation> notBesideAPolicy(NodeWrightWrite write) {
     InterruptionBudget budget = write.spec().interruptionBudget();
     boolean limits = budget != null && (budget.percent() != null || budget.count() != null);
-    return limits && !Absent.text(write.spec().deploymentPolicy()).isEmpty()
+    return limits && !NullDefaults.text(write.spec().deploymentPolicy()).isEmpty()
         ? List.of(
             new Violation(
                 "V2",

@@ -1,7 +1,7 @@
 package io.nodewright.api.admission;
 
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.ConfigKeyPattern;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ final class ConfigInterruptRules {
         .packages()
         .forEach(
             (name, each) -> {
-              Set<String> present = Absent.map(each.configMap()).keySet();
+              Set<String> present = NullDefaults.map(each.configMap()).keySet();
               for (String key : interruptKeys(each)) {
                 if (wrong.test(key, present)) {
                   found.add(refusal(rule, name, key, message.formatted(key)));
@@ -53,7 +53,7 @@ final class ConfigInterruptRules {
   }
 
   private static Set<String> interruptKeys(PackageDefinition stored) {
-    return new TreeSet<>(Absent.map(stored.configInterrupts()).keySet());
+    return new TreeSet<>(NullDefaults.map(stored.configInterrupts()).keySet());
   }
 
   private static Violation refusal(String rule, String name, String key, String message) {

@@ -1,7 +1,7 @@
 package io.nodewright.api.admission;
 
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +33,8 @@ final class ConfigSizeRule implements NodeWrightRule {
   private static long size(@Nullable PackageDefinition definition) {
     return definition == null
         ? 0
-        : Absent.map(definition.configMap()).values().stream()
-            .mapToLong(value -> Absent.text(value).getBytes(StandardCharsets.UTF_8).length)
+        : NullDefaults.map(definition.configMap()).values().stream()
+            .mapToLong(value -> NullDefaults.text(value).getBytes(StandardCharsets.UTF_8).length)
             .sum();
   }
 }

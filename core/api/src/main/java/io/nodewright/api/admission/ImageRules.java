@@ -1,6 +1,6 @@
 package io.nodewright.api.admission;
 
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +15,7 @@ final class ImageRules {
         .packages()
         .forEach(
             (name, each) -> {
-              String image = Absent.text(each.image());
+              String image = NullDefaults.text(each.image());
               if (image.contains("@")) {
                 found.add(
                     new Violation(
@@ -34,7 +34,7 @@ final class ImageRules {
         .packages()
         .forEach(
             (name, each) -> {
-              String image = Absent.text(each.image());
+              String image = NullDefaults.text(each.image());
               String bare = image.contains("@") ? image.substring(0, image.indexOf('@')) : image;
               String last = bare.substring(bare.lastIndexOf('/') + 1);
               if (last.contains(":")) {

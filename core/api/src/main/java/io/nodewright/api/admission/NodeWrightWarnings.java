@@ -5,7 +5,7 @@ import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.UninstallSettings;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.engine.labels.NodeLabels;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -72,7 +72,7 @@ final class NodeWrightWarnings {
   private void heldUpgrade(String name, PackageDefinition now, @Nullable PackageDefinition before) {
     if (before != null
         && apply(now)
-        && Version.lower(Absent.text(before.version()), Absent.text(now.version()))) {
+        && Version.lower(NullDefaults.text(before.version()), NullDefaults.text(now.version()))) {
       add(
           "W3",
           name,
@@ -82,7 +82,7 @@ final class NodeWrightWarnings {
   }
 
   private void configKeys(String name, PackageDefinition now, @Nullable PackageDefinition before) {
-    for (String key : new TreeSet<>(Absent.map(now.configMap()).keySet())) {
+    for (String key : new TreeSet<>(NullDefaults.map(now.configMap()).keySet())) {
       if (!CONFIG_KEY.matcher(key).matches() || key.equals(".") || key.equals("..")) {
         add("W4", name, "configMap key \"%s\" is not a valid ConfigMap key".formatted(key));
       }
@@ -91,7 +91,7 @@ final class NodeWrightWarnings {
 
   private void buildMetadata(
       String name, PackageDefinition now, @Nullable PackageDefinition before) {
-    if (Absent.text(now.version()).contains("+")) {
+    if (NullDefaults.text(now.version()).contains("+")) {
       add(
           "W5",
           name,
@@ -101,7 +101,7 @@ final class NodeWrightWarnings {
   }
 
   private void missingPolicy() {
-    String policy = Absent.text(write.spec().deploymentPolicy());
+    String policy = NullDefaults.text(write.spec().deploymentPolicy());
     if (!write.creates()
         && !policy.isEmpty()
         && policy.equals(write.specBefore().deploymentPolicy())
@@ -144,12 +144,12 @@ final class NodeWrightWarnings {
 
   private void withoutRuntimeRequired() {
     NodeWrightSpec spec = write.spec();
-    if (!Absent.flag(spec.runtimeRequired(), false)) {
-      if (Absent.flag(spec.autoTaintNewNodes(), false)) {
+    if (!NullDefaults.flag(spec.runtimeRequired(), false)) {
+      if (NullDefaults.flag(spec.autoTaintNewNodes(), false)) {
         found.add(
             new Warning("W7", "autoTaintNewNodes has no effect unless runtimeRequired is true"));
       }
-      if (Absent.flag(spec.runtimeRequiredCordonAfter(), false)) {
+      if (NullDefaults.flag(spec.runtimeRequiredCordonAfter(), false)) {
         found.add(
             new Warning(
                 "W7", "runtimeRequiredCordonAfter has no effect unless runtimeRequired is true"));
@@ -162,7 +162,7 @@ final class NodeWrightWarnings {
     if (before == null || before.interrupt() != null || now.interrupt() == null) {
       return;
     }
-    String version = Absent.text(now.version());
+    String version = NullDefaults.text(now.version());
     if (!version.isBlank()
         && !name.contains("|")
         && !write.around().recorded().nodesComplete(new PackageRef(name, version)).isEmpty()) {
@@ -181,12 +181,12 @@ final class NodeWrightWarnings {
   private static boolean applied(@Nullable PackageDefinition stored) {
     UninstallSettings uninstall = stored == null ? null : stored.uninstall();
     return uninstall != null
-        && Absent.flag(uninstall.enabled(), false)
-        && Absent.flag(uninstall.apply(), false);
+        && NullDefaults.flag(uninstall.enabled(), false)
+        && NullDefaults.flag(uninstall.apply(), false);
   }
 
   private static boolean apply(PackageDefinition stored) {
     UninstallSettings uninstall = stored.uninstall();
-    return uninstall != null && Absent.flag(uninstall.apply(), false);
+    return uninstall != null && NullDefaults.flag(uninstall.apply(), false);
   }
 }

@@ -6,7 +6,7 @@ import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.Collections;
 import java.util.Objects;
@@ -48,12 +48,12 @@ final class NodeWrightWrite {
 
   /// Whether the object mirrors one of the older group.
   boolean mirrored() {
-    return Absent.map(after.getMetadata().getAnnotations()).containsKey(Keys.MIRRORED_FROM);
+    return NullDefaults.map(after.getMetadata().getAnnotations()).containsKey(Keys.MIRRORED_FROM);
   }
 
   /// The object's name.
   String name() {
-    return Absent.text(after.getMetadata().getName());
+    return NullDefaults.text(after.getMetadata().getName());
   }
 
   /// The spec as it would be stored; an absent one says nothing.
@@ -96,7 +96,8 @@ final class NodeWrightWrite {
   }
 
   private static SortedMap<String, PackageDefinition> present(NodeWrightSpec spec) {
-    SortedMap<String, PackageDefinition> packages = new TreeMap<>(Absent.map(spec.packages()));
+    SortedMap<String, PackageDefinition> packages =
+        new TreeMap<>(NullDefaults.map(spec.packages()));
     packages.values().removeIf(Objects::isNull);
     return packages;
   }

@@ -1,7 +1,7 @@
 package io.nodewright.api.admission;
 
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -22,7 +22,7 @@ final class PackageNameRules {
         .packages()
         .forEach(
             (key, each) -> {
-              String name = Absent.text(each.name());
+              String name = NullDefaults.text(each.name());
               boolean left =
                   name.equals(key)
                       && (write.mirrored() || hasThatName(write.storedPackages().get(key), key));

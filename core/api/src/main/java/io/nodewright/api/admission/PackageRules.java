@@ -1,7 +1,7 @@
 package io.nodewright.api.admission;
 
 import io.nodewright.api.v1alpha1.UninstallSettings;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.Version;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ final class PackageRules {
         .packages()
         .forEach(
             (name, each) -> {
-              String version = Absent.text(each.version());
+              String version = NullDefaults.text(each.version());
               if (Version.parse(version).isEmpty()) {
                 found.add(
                     new Violation(
@@ -38,8 +38,8 @@ final class PackageRules {
             (name, each) -> {
               UninstallSettings uninstall = each.uninstall();
               if (uninstall != null
-                  && Absent.flag(uninstall.apply(), false)
-                  && !Absent.flag(uninstall.enabled(), false)) {
+                  && NullDefaults.flag(uninstall.apply(), false)
+                  && !NullDefaults.flag(uninstall.enabled(), false)) {
                 found.add(
                     new Violation(
                         "V17",
@@ -56,10 +56,10 @@ final class PackageRules {
         .packages()
         .forEach(
             (name, each) ->
-                new TreeMap<>(Absent.map(each.dependsOn()))
+                new TreeMap<>(NullDefaults.map(each.dependsOn()))
                     .forEach(
                         (dependency, version) -> {
-                          if (Absent.text(version).isEmpty()) {
+                          if (NullDefaults.text(version).isEmpty()) {
                             found.add(
                                 new Violation(
                                     "V19",

@@ -6,7 +6,7 @@ import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.DeploymentPolicySpec;
 import io.nodewright.api.v1alpha1.PolicyBudget;
 import io.nodewright.api.v1alpha1.PolicyStrategy;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.rollout.CompartmentSpec;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,7 +62,7 @@ public final class PolicyRules {
     List<Compartment> compartments =
         spec == null
             ? List.of()
-            : Absent.list(spec.compartments()).stream().filter(Objects::nonNull).toList();
+            : NullDefaults.list(spec.compartments()).stream().filter(Objects::nonNull).toList();
     for (int i = 0; i < compartments.size(); i++) {
       compartment(i, compartments.get(i), compartments.subList(0, i));
     }
@@ -71,14 +71,14 @@ public final class PolicyRules {
 
   private void compartment(int index, Compartment each, List<Compartment> earlier) {
     String path = "spec.compartments[%d]".formatted(index);
-    String name = Absent.text(each.name());
+    String name = NullDefaults.text(each.name());
     if (name.equals(CompartmentSpec.DEFAULT)) {
       add(
           "V32",
           path + ".name",
           "compartment name \"%s\" is reserved and cannot be used".formatted(name));
     }
-    if (earlier.stream().anyMatch(other -> name.equals(Absent.text(other.name())))) {
+    if (earlier.stream().anyMatch(other -> name.equals(NullDefaults.text(other.name())))) {
       add("V33", path + ".name", "compartment name \"%s\" is not unique".formatted(name));
     }
     String place = "compartment \"%s\" ".formatted(name);
@@ -97,7 +97,7 @@ public final class PolicyRules {
                     path + ".selector",
                     place
                         + "has identical selector to compartment \"%s\""
-                            .formatted(Absent.text(other.name()))));
+                            .formatted(NullDefaults.text(other.name()))));
   }
 
   private void budget(String path, String place, @Nullable PolicyBudget budget) {

@@ -3,7 +3,7 @@ package io.nodewright.api.admission;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.api.v1alpha1.PackageStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -61,11 +61,12 @@ public record RecordedPackages(SortedMap<String, OnNode> byNode) {
     NodeWrightStatus status = stored.getStatus();
     SortedMap<String, OnNode> byNode = new TreeMap<>();
     if (status != null) {
-      Absent.map(status.nodeState())
+      NullDefaults.map(status.nodeState())
           .forEach(
               (node, entries) -> {
                 SortedMap<String, Boolean> complete = new TreeMap<>();
-                Absent.map(entries).forEach((key, entry) -> complete.put(key, complete(entry)));
+                NullDefaults.map(entries)
+                    .forEach((key, entry) -> complete.put(key, complete(entry)));
                 byNode.put(node, new OnNode.Packages(complete));
               });
     }

@@ -1,6 +1,6 @@
 package io.nodewright.api.admission;
 
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.List;
 
 /// The policy that a resource names is there, and its own name fits into our keys.
@@ -12,9 +12,9 @@ final class ResourceNameRules {
   private ResourceNameRules() {}
 
   static List<Violation> policyExists(NodeWrightWrite write) {
-    String policy = Absent.text(write.spec().deploymentPolicy());
+    String policy = NullDefaults.text(write.spec().deploymentPolicy());
     boolean judged =
-        write.creates() || !policy.equals(Absent.text(write.specBefore().deploymentPolicy()));
+        write.creates() || !policy.equals(NullDefaults.text(write.specBefore().deploymentPolicy()));
     return judged && !policy.isEmpty()
         ? switch (write.around().policies().apply(policy)) {
           case PRESENT -> List.of();

@@ -2,7 +2,7 @@ package io.nodewright.api.admission;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public final class SelectorProblem {
       return Optional.empty();
     }
     for (Map.Entry<String, String> label :
-        new TreeMap<>(Absent.map(selector.getMatchLabels())).entrySet()) {
+        new TreeMap<>(NullDefaults.map(selector.getMatchLabels())).entrySet()) {
       if (!isKey(label.getKey())) {
         return Optional.of("matchLabels: \"" + label.getKey() + "\" is not a label key");
       }
@@ -36,15 +36,15 @@ public final class SelectorProblem {
         return Optional.of("matchLabels: \"" + label.getValue() + "\" is not a label value");
       }
     }
-    return Absent.list(selector.getMatchExpressions()).stream()
+    return NullDefaults.list(selector.getMatchExpressions()).stream()
         .map(SelectorProblem::of)
         .flatMap(Optional::stream)
         .findFirst();
   }
 
   private static Optional<String> of(LabelSelectorRequirement expression) {
-    String operator = Absent.text(expression.getOperator());
-    List<String> values = Absent.list(expression.getValues());
+    String operator = NullDefaults.text(expression.getOperator());
+    List<String> values = NullDefaults.list(expression.getValues());
     String place = "matchExpressions: ";
     if (!isKey(expression.getKey())) {
       return Optional.of(place + "\"" + expression.getKey() + "\" is not a label key");
@@ -76,7 +76,7 @@ public final class SelectorProblem {
 
   /// Whether the text is a valid label key.
   public static boolean isKey(@Nullable String text) {
-    String key = Absent.text(text);
+    String key = NullDefaults.text(text);
     int slash = key.indexOf('/');
     String prefix = slash < 0 ? "" : key.substring(0, slash);
     String name = key.substring(slash + 1);
@@ -86,7 +86,7 @@ public final class SelectorProblem {
   }
 
   private static boolean isValue(@Nullable String text) {
-    String value = Absent.text(text);
+    String value = NullDefaults.text(text);
     return value.isEmpty() || (value.length() <= LONGEST && NAME.matcher(value).matches());
   }
 }

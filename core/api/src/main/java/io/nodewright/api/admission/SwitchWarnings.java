@@ -2,7 +2,7 @@ package io.nodewright.api.admission;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ final class SwitchWarnings {
   private SwitchWarnings() {}
 
   static List<Warning> of(ObjectMeta metadata) {
-    Map<String, String> annotations = new TreeMap<>(Absent.map(metadata.getAnnotations()));
+    Map<String, String> annotations = new TreeMap<>(NullDefaults.map(metadata.getAnnotations()));
     List<Warning> found = new ArrayList<>();
     for (String key : List.of(Keys.PAUSE, Keys.DISABLE)) {
       if (Keys.TRUE.equals(annotations.get(key))) {
@@ -26,7 +26,7 @@ final class SwitchWarnings {
               found.add(warning("annotation %s: \"%s\"".formatted(name, value), key));
             }
           });
-      if (Absent.map(metadata.getLabels()).containsKey(key)) {
+      if (NullDefaults.map(metadata.getLabels()).containsKey(key)) {
         found.add(warning("label " + key, key));
       }
     }

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobKey;
@@ -32,15 +32,15 @@ public final class AttemptViews {
     ObjectMeta meta = stored.getMetadata();
     Optional<OwnerReference> job = Owners.job(meta);
     PodSpec spec = stored.getSpec();
-    String node = spec == null ? "" : Absent.text(spec.getNodeName());
-    Map<String, String> labels = Absent.map(meta.getLabels());
-    String nodeWright = Absent.text(labels.get(Keys.NAME));
+    String node = spec == null ? "" : NullDefaults.text(spec.getNodeName());
+    Map<String, String> labels = NullDefaults.map(meta.getLabels());
+    String nodeWright = NullDefaults.text(labels.get(Keys.NAME));
     boolean foreign = job.isEmpty() && Owners.controller(meta).isPresent();
     if (foreign || nodeWright.isEmpty() || node.isEmpty()) {
       return Optional.empty();
     }
     Optional<JobKey> annotated =
-        PackageIdentity.parse(Absent.map(meta.getAnnotations()).get(Keys.PACKAGE))
+        PackageIdentity.parse(NullDefaults.map(meta.getAnnotations()).get(Keys.PACKAGE))
             .map(known -> new JobKey(nodeWright, known.ref(), known.stage(), node));
     return annotated
         .or(() -> JobLabels.key(labels, nodeWright, node))
@@ -56,24 +56,24 @@ public final class AttemptViews {
   private static Attempt attempt(ObjectMeta meta, @Nullable PodStatus stored) {
     PodStatus status = stored == null ? new PodStatus() : stored;
     List<Attempt.Container> containers = new ArrayList<>();
-    Absent.list(status.getInitContainerStatuses())
+    NullDefaults.list(status.getInitContainerStatuses())
         .forEach(each -> container(each).ifPresent(containers::add));
-    Absent.list(status.getContainerStatuses())
+    NullDefaults.list(status.getContainerStatuses())
         .forEach(each -> container(each).ifPresent(containers::add));
     return new Attempt(
         meta.getName(),
-        Absent.text(meta.getUid()),
+        NullDefaults.text(meta.getUid()),
         Times.parse(meta.getCreationTimestamp()).orElse(Instant.EPOCH),
         phase(status),
         meta.getDeletionTimestamp() != null,
         disrupted(status),
-        Absent.text(status.getReason()),
-        Absent.text(status.getMessage()),
+        NullDefaults.text(status.getReason()),
+        NullDefaults.text(status.getMessage()),
         containers);
   }
 
   private static Attempt.Phase phase(PodStatus status) {
-    return switch (Absent.text(status.getPhase())) {
+    return switch (NullDefaults.text(status.getPhase())) {
       case "", "Pending" -> Attempt.Phase.PENDING;
       case "Running" -> Attempt.Phase.RUNNING;
       case "Succeeded" -> Attempt.Phase.SUCCEEDED;
@@ -83,7 +83,7 @@ public final class AttemptViews {
   }
 
   private static boolean disrupted(PodStatus status) {
-    return Absent.list(status.getConditions()).stream()
+    return NullDefaults.list(status.getConditions()).stream()
         .anyMatch(
             each ->
                 JobLayout.DISRUPTION_TARGET.equals(each.getType())
@@ -95,16 +95,16 @@ public final class AttemptViews {
         .map(
             state ->
                 new Attempt.Container(
-                    Absent.text(stored.getName()),
-                    Absent.text(stored.getImage()),
-                    Absent.number(stored.getRestartCount(), 0),
+                    NullDefaults.text(stored.getName()),
+                    NullDefaults.text(stored.getImage()),
+                    NullDefaults.number(stored.getRestartCount(), 0),
                     state,
                     lastMessage(stored.getLastState())));
   }
 
   private static String lastMessage(@Nullable ContainerState last) {
     ContainerStateTerminated ended = last == null ? null : last.getTerminated();
-    return ended == null ? "" : Absent.text(ended.getMessage());
+    return ended == null ? "" : NullDefaults.text(ended.getMessage());
   }
 
   private static Optional<Attempt.ContainerState> state(@Nullable ContainerState stored) {
@@ -115,9 +115,9 @@ public final class AttemptViews {
     if (ended != null) {
       return Optional.of(
           new Attempt.ContainerState.Terminated(
-              Absent.number(ended.getExitCode(), 0),
-              Absent.text(ended.getReason()),
-              Absent.text(ended.getMessage()),
+              NullDefaults.number(ended.getExitCode(), 0),
+              NullDefaults.text(ended.getReason()),
+              NullDefaults.text(ended.getMessage()),
               Times.parse(ended.getFinishedAt()).orElse(Instant.EPOCH)));
     }
     if (stored.getRunning() != null) {
@@ -128,6 +128,6 @@ public final class AttemptViews {
         ? Optional.empty()
         : Optional.of(
             new Attempt.ContainerState.Waiting(
-                Absent.text(waiting.getReason()), Absent.text(waiting.getMessage())));
+                NullDefaults.text(waiting.getReason()), NullDefaults.text(waiting.getMessage())));
   }
 }

@@ -2,7 +2,7 @@ package io.nodewright.api.job;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
@@ -29,8 +29,8 @@ final class JobLabels {
 
   /// What the labels alone tell of a Job; empty when they leave package or stage open.
   static Optional<JobKey> key(Map<String, String> labels, String nodeWright, String node) {
-    Optional<PackageRef> ref = refOf(Absent.text(labels.get(Keys.PACKAGE)));
-    Optional<Stage> stage = Stage.of(Absent.text(labels.get(Keys.STAGE)));
+    Optional<PackageRef> ref = refOf(NullDefaults.text(labels.get(Keys.PACKAGE)));
+    Optional<Stage> stage = Stage.of(NullDefaults.text(labels.get(Keys.STAGE)));
     return ref.isPresent() && stage.isPresent()
         ? Optional.of(new JobKey(nodeWright, ref.get(), stage.get(), node))
         : Optional.empty();

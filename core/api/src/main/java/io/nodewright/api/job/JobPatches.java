@@ -2,7 +2,7 @@ package io.nodewright.api.job;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.lifecycle.PodRejection;
@@ -46,7 +46,7 @@ public final class JobPatches {
   public static String note(Action.NoteOnJob action) {
     return Patches.merge(
         action.seen().uid(),
-        Map.of("annotations", Map.of(Keys.TOLD, String.join("\n", action.told()))),
+        Map.of("annotations", Map.of(Keys.TOLD, String.join("\n", action.notes()))),
         Map.of());
   }
 
@@ -57,16 +57,16 @@ public final class JobPatches {
     // Each try has a new pod name, which would make an unchanged cause look new.
     String message =
         events.stream()
-            .max(Comparator.comparing(event -> Absent.text(event.getLastTimestamp())))
+            .max(Comparator.comparing(event -> NullDefaults.text(event.getLastTimestamp())))
             .map(
                 event ->
-                    Absent.text(event.getMessage())
+                    NullDefaults.text(event.getMessage())
                         .replaceFirst("^.*?Error creating: (pods \"[^\"]*\" is forbidden: )?", ""))
             .orElse("");
     return note(
-        PodRejection.of(action.told())
+        PodRejection.of(action.notes())
             .filter(_ -> action.wantsPodRejection())
-            .map(blank -> new PodRejection(blank.readAt(), cut(message)).addTo(action.told()))
+            .map(blank -> new PodRejection(blank.readAt(), cut(message)).addTo(action.notes()))
             .map(notes -> new Action.NoteOnJob(action.seen(), notes))
             .orElse(action));
   }

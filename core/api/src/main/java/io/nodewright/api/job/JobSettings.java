@@ -2,6 +2,7 @@ package io.nodewright.api.job;
 
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.nodewright.engine.rollout.Taint;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 /// @param legacyEnabled whether the older group's taint is tolerated too
 /// @param priorityClassName PriorityClass of stage and interrupt pods; empty for none
 /// @param pullPolicy pull policy of the package and agent images in stage pods
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record JobSettings(
     String namespace,
     String agentImage,
@@ -58,5 +61,9 @@ public record JobSettings(
         .filter(name -> !name.isEmpty())
         .map(LocalObjectReference::new)
         .toList();
+  }
+
+  public JobSettingsBuilder toBuilder() {
+    return JobSettingsBuilder.builder(this);
   }
 }

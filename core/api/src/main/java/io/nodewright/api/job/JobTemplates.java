@@ -7,8 +7,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.nodewright.api.Names;
-import io.nodewright.api.value.Absent;
 import io.nodewright.api.value.EnvEntries;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Quantities;
 import io.nodewright.engine.lifecycle.EnvEntry;
 import io.nodewright.engine.lifecycle.JobTemplate;
@@ -31,7 +31,7 @@ final class JobTemplates {
 
   /// @param packageName whose volume holds the config files
   static JobTemplate read(PodSpec pod, String packageName) {
-    List<Container> init = Absent.list(pod.getInitContainers());
+    List<Container> init = NullDefaults.list(pod.getInitContainers());
     if (init.isEmpty()) {
       return new JobTemplate(
           List.of(), "", "", List.of(), new Resources.Unset(), Collections.emptySortedSet());
@@ -40,17 +40,17 @@ final class JobTemplates {
     boolean interrupt = init.size() == 1;
     Container agent = interrupt ? first : init.get(1);
     return new JobTemplate(
-        init.stream().map(each -> Absent.text(each.getName())).toList(),
-        interrupt ? mainImage(pod) : Absent.text(first.getImage()),
-        Absent.text(agent.getImage()),
-        packageEnv(Absent.list(agent.getEnv())),
+        init.stream().map(each -> NullDefaults.text(each.getName())).toList(),
+        interrupt ? mainImage(pod) : NullDefaults.text(first.getImage()),
+        NullDefaults.text(agent.getImage()),
+        packageEnv(NullDefaults.list(agent.getEnv())),
         resources(first.getResources()),
-        configKeys(Absent.list(first.getVolumeMounts()), Names.packageVolume(packageName)));
+        configKeys(NullDefaults.list(first.getVolumeMounts()), Names.packageVolume(packageName)));
   }
 
   private static String mainImage(PodSpec pod) {
-    List<Container> main = Absent.list(pod.getContainers());
-    return main.isEmpty() ? "" : Absent.text(main.getFirst().getImage());
+    List<Container> main = NullDefaults.list(pod.getContainers());
+    return main.isEmpty() ? "" : NullDefaults.text(main.getFirst().getImage());
   }
 
   /// The entries before the operator's own, which stand last; an entry of the package may have the
@@ -85,7 +85,7 @@ final class JobTemplates {
 
   private static Optional<Resources.Amount> amount(
       @Nullable Map<String, Quantity> stored, String resource) {
-    return Optional.ofNullable(Absent.map(stored).get(resource))
+    return Optional.ofNullable(NullDefaults.map(stored).get(resource))
         .flatMap(quantity -> Quantities.parse(quantity.toString()));
   }
 

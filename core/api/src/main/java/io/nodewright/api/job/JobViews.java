@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.lifecycle.InterruptRun;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -51,20 +51,20 @@ public final class JobViews {
 
   private static JobFacts facts(
       ObjectMeta meta, JobSpec spec, PodSpec pod, @Nullable JobStatus status, JobKey key) {
-    Map<String, String> annotations = Absent.map(meta.getAnnotations());
+    Map<String, String> annotations = NullDefaults.map(meta.getAnnotations());
     return new JobFacts(
         key,
         meta.getName(),
-        Absent.text(meta.getUid()),
+        NullDefaults.text(meta.getUid()),
         Owners.nodeWright(meta).map(OwnerReference::getUid).orElse(""),
         Times.parse(meta.getCreationTimestamp()).orElse(Instant.EPOCH),
         started(status),
         phase(status),
         Keys.TRUE.equals(annotations.get(Keys.STATE_RECORDED)),
-        Absent.flag(spec.getSuspend(), false),
+        NullDefaults.flag(spec.getSuspend(), false),
         meta.getDeletionTimestamp() != null,
         spec.getTtlSecondsAfterFinished() != null,
-        status == null ? 0 : Absent.number(status.getFailed(), 0),
+        status == null ? 0 : NullDefaults.number(status.getFailed(), 0),
         JobTemplates.read(pod, key.ref().name()),
         key.stage().isInterrupt()
             ? CoveredPackages.parse(annotations.get(Keys.COVERS), key.ref())
@@ -79,21 +79,21 @@ public final class JobViews {
   /// What runs, from the last argument of the only init container.
   private static InterruptRun run(Map<String, String> annotations, PodSpec pod) {
     List<String> arguments =
-        Absent.list(pod.getInitContainers()).stream()
+        NullDefaults.list(pod.getInitContainers()).stream()
             .findFirst()
             .map(Container::getArgs)
             .orElse(List.of());
     return new InterruptRun(
         InterruptArgument.read(arguments.isEmpty() ? null : arguments.getLast()),
-        Absent.text(annotations.get(Keys.FAILURE_CAUSE)),
+        NullDefaults.text(annotations.get(Keys.FAILURE_CAUSE)),
         resourceId(pod));
   }
 
   private static String resourceId(PodSpec pod) {
-    return Absent.list(pod.getInitContainers()).stream()
-        .flatMap(container -> Absent.list(container.getEnv()).stream())
+    return NullDefaults.list(pod.getInitContainers()).stream()
+        .flatMap(container -> NullDefaults.list(container.getEnv()).stream())
         .filter(variable -> JobLayout.RESOURCE_ID.equals(variable.getName()))
-        .map(variable -> Absent.text(variable.getValue()))
+        .map(variable -> NullDefaults.text(variable.getValue()))
         .findFirst()
         .orElse("");
   }
@@ -101,14 +101,14 @@ public final class JobViews {
   /// The identity from the annotation of the Job, else of its Pod template, else from the labels;
   /// the NodeWright is always the label's, by which the Job was found.
   private static Optional<JobKey> key(ObjectMeta meta, PodTemplateSpec template, PodSpec pod) {
-    Map<String, String> labels = Absent.map(meta.getLabels());
-    String nodeWright = Absent.text(labels.get(Keys.NAME));
+    Map<String, String> labels = NullDefaults.map(meta.getLabels());
+    String nodeWright = NullDefaults.text(labels.get(Keys.NAME));
     String node =
-        pod.getNodeName() == null ? Absent.text(labels.get(Keys.NODE)) : pod.getNodeName();
+        pod.getNodeName() == null ? NullDefaults.text(labels.get(Keys.NODE)) : pod.getNodeName();
     if (nodeWright.isEmpty() || node.isEmpty()) {
       return Optional.empty();
     }
-    return PackageIdentity.parse(Absent.map(meta.getAnnotations()).get(Keys.PACKAGE))
+    return PackageIdentity.parse(NullDefaults.map(meta.getAnnotations()).get(Keys.PACKAGE))
         .or(() -> identityOf(template.getMetadata()))
         .map(known -> new JobKey(nodeWright, known.ref(), known.stage(), node))
         .or(() -> JobLabels.key(labels, nodeWright, node));
@@ -117,7 +117,7 @@ public final class JobViews {
   private static Optional<PackageIdentity> identityOf(@Nullable ObjectMeta template) {
     return template == null
         ? Optional.empty()
-        : PackageIdentity.parse(Absent.map(template.getAnnotations()).get(Keys.PACKAGE));
+        : PackageIdentity.parse(NullDefaults.map(template.getAnnotations()).get(Keys.PACKAGE));
   }
 
   private static JobPhase phase(@Nullable JobStatus status) {
@@ -125,18 +125,18 @@ public final class JobViews {
     if (status == null) {
       return phase;
     }
-    for (JobCondition each : Absent.list(status.getConditions())) {
+    for (JobCondition each : NullDefaults.list(status.getConditions())) {
       if (!"True".equals(each.getStatus())) {
         continue;
       }
       Instant since = Times.parse(each.getLastTransitionTime()).orElse(Instant.EPOCH);
-      switch (Absent.text(each.getType())) {
+      switch (NullDefaults.text(each.getType())) {
         case "Complete" -> {
           return new JobPhase.Complete(Times.parse(status.getCompletionTime()).orElse(since));
         }
         case "Failed" -> {
           return new JobPhase.Failed(
-              Absent.text(each.getReason()), Absent.text(each.getMessage()), since);
+              NullDefaults.text(each.getReason()), NullDefaults.text(each.getMessage()), since);
         }
         case JobLayout.FAILURE_TARGET -> phase = new JobPhase.Failing(since);
         default -> {}
@@ -171,10 +171,10 @@ public final class JobViews {
   /// deletion with `--cascade=orphan` does.
   public static boolean finishedOrphan(Job job, String nodeWright) {
     ObjectMeta meta = job.getMetadata();
-    return Absent.list(meta.getOwnerReferences()).isEmpty()
-        && nodeWright.equals(Absent.map(meta.getLabels()).get(Keys.NAME))
+    return NullDefaults.list(meta.getOwnerReferences()).isEmpty()
+        && nodeWright.equals(NullDefaults.map(meta.getLabels()).get(Keys.NAME))
         && job.getStatus() != null
-        && Absent.list(job.getStatus().getConditions()).stream()
+        && NullDefaults.list(job.getStatus().getConditions()).stream()
             .anyMatch(
                 each ->
                     List.of("Complete", "Failed").contains(each.getType())

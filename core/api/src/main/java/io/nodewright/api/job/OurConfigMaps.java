@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -61,9 +61,10 @@ public final class OurConfigMaps {
         .endMetadata()
         .addToData(
             JobLayout.ANNOTATIONS_JSON,
-            json(new TreeMap<>(Absent.map(node.getMetadata().getAnnotations()))))
+            json(new TreeMap<>(NullDefaults.map(node.getMetadata().getAnnotations()))))
         .addToData(
-            JobLayout.LABELS_JSON, json(new TreeMap<>(Absent.map(node.getMetadata().getLabels()))))
+            JobLayout.LABELS_JSON,
+            json(new TreeMap<>(NullDefaults.map(node.getMetadata().getLabels()))))
         .addToData(JobLayout.PACKAGES_JSON, json(packages(owner)))
         .build();
   }

@@ -3,7 +3,7 @@ package io.nodewright.api.job;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.Optional;
 
 /// Controller owners of objects.
@@ -12,8 +12,8 @@ final class Owners {
   private Owners() {}
 
   static Optional<OwnerReference> controller(ObjectMeta meta) {
-    return Absent.list(meta.getOwnerReferences()).stream()
-        .filter(each -> Absent.flag(each.getController(), false))
+    return NullDefaults.list(meta.getOwnerReferences()).stream()
+        .filter(each -> NullDefaults.flag(each.getController(), false))
         .findFirst();
   }
 
@@ -22,7 +22,7 @@ final class Owners {
         .filter(
             each ->
                 "NodeWright".equals(each.getKind())
-                    && Absent.text(each.getApiVersion()).startsWith(Keys.GROUP + "/"));
+                    && NullDefaults.text(each.getApiVersion()).startsWith(Keys.GROUP + "/"));
   }
 
   static Optional<OwnerReference> job(ObjectMeta meta) {
@@ -30,6 +30,6 @@ final class Owners {
         .filter(
             each ->
                 "Job".equals(each.getKind())
-                    && Absent.text(each.getApiVersion()).startsWith("batch/"));
+                    && NullDefaults.text(each.getApiVersion()).startsWith("batch/"));
   }
 }

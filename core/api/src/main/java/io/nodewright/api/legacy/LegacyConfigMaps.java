@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
 import io.nodewright.api.job.Owner;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -29,9 +29,9 @@ public final class LegacyConfigMaps {
   /// does not garbage-collect the ConfigMap.
   public static Optional<String> adopt(ConfigMap configMap, NodeWrightView nodeWright) {
     ObjectMeta meta = configMap.getMetadata();
-    List<OwnerReference> owners = new ArrayList<>(Absent.list(meta.getOwnerReferences()));
+    List<OwnerReference> owners = new ArrayList<>(NullDefaults.list(meta.getOwnerReferences()));
     owners.removeIf(each -> LegacyKind.API_VERSION.equals(each.getApiVersion()));
-    if (owners.stream().noneMatch(each -> Absent.flag(each.getController(), false))) {
+    if (owners.stream().noneMatch(each -> NullDefaults.flag(each.getController(), false))) {
       owners.add(new Owner(nodeWright.name(), nodeWright.uid()).reference());
     }
     Map<String, String> labels = LegacyKeys.copies(meta.getLabels(), LABELS);
@@ -43,7 +43,7 @@ public final class LegacyConfigMaps {
         annotations.put(Keys.PACKAGE_VERSION, spec.ref().version());
       }
     }
-    annotations.keySet().removeAll(Absent.map(meta.getAnnotations()).keySet());
+    annotations.keySet().removeAll(NullDefaults.map(meta.getAnnotations()).keySet());
     if (labels.isEmpty() && annotations.isEmpty() && owners.equals(meta.getOwnerReferences())) {
       return Optional.empty();
     }

@@ -1,7 +1,7 @@
 package io.nodewright.api.legacy;
 
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,7 +28,7 @@ public final class LegacyKeys {
 
   /// Patch entries for those `keys` that are stored under their legacy spelling only.
   static <V> Map<String, V> copies(@Nullable Map<String, V> stored, List<String> keys) {
-    Map<String, V> present = Absent.map(stored);
+    Map<String, V> present = NullDefaults.map(stored);
     Map<String, V> copies = new TreeMap<>();
     for (String key : keys) {
       V value = present.get(of(key));
@@ -43,7 +43,7 @@ public final class LegacyKeys {
   static Map<String, NullNode> removals(@Nullable Map<String, String> stored, List<String> keys) {
     return keys.stream()
         .map(LegacyKeys::of)
-        .filter(Absent.map(stored)::containsKey)
+        .filter(NullDefaults.map(stored)::containsKey)
         .collect(Collectors.toMap(key -> key, _ -> NullNode.getInstance()));
   }
 }

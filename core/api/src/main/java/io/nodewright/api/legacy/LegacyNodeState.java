@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ public record LegacyNodeState(String name) {
 
   /// Whether the node has this Skyhook's package state.
   public boolean isOn(ObjectMeta node) {
-    return Absent.map(node.getAnnotations()).containsKey(LegacyKeys.of(Keys.nodeState(name)));
+    return NullDefaults.map(node.getAnnotations()).containsKey(LegacyKeys.of(Keys.nodeState(name)));
   }
 
   /// Copies the conditions. Apply it before [#copyMetadata], which marks the node as adopted.
@@ -43,7 +43,7 @@ public record LegacyNodeState(String name) {
     }
     ObjectMeta meta = node.getMetadata();
     List<String> annotations = new ArrayList<>(annotations());
-    Absent.map(meta.getAnnotations()).keySet().stream()
+    NullDefaults.map(meta.getAnnotations()).keySet().stream()
         .filter(key -> key.startsWith(LegacyKeys.of(Keys.autoTaint(""))))
         .forEach(key -> annotations.add(LegacyKeys.current(key)));
     return metadataPatch(
@@ -73,7 +73,7 @@ public record LegacyNodeState(String name) {
   }
 
   private boolean adopted(Node node) {
-    return Absent.map(node.getMetadata().getAnnotations()).containsKey(Keys.version(name));
+    return NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.version(name));
   }
 
   private List<String> annotations() {
@@ -92,7 +92,7 @@ public record LegacyNodeState(String name) {
   private static Map<String, NodeCondition> conditions(Node node) {
     Map<String, NodeCondition> byType = new TreeMap<>();
     if (node.getStatus() != null) {
-      Absent.list(node.getStatus().getConditions())
+      NullDefaults.list(node.getStatus().getConditions())
           .forEach(each -> byType.put(each.getType(), each));
     }
     return byType;

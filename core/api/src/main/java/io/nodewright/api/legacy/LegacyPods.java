@@ -1,7 +1,7 @@
 package io.nodewright.api.legacy;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 
 /// Classifies the package pods of a Skyhook operator, which ran stages without Jobs.
 public final class LegacyPods {
@@ -11,11 +11,11 @@ public final class LegacyPods {
   /// Whether the pod may still change its host. Steps run in init containers, so a pod that is past
   /// them has finished even if its main container idles on.
   public static boolean unfinished(Pod pod) {
-    String phase = pod.getStatus() == null ? "" : Absent.text(pod.getStatus().getPhase());
+    String phase = pod.getStatus() == null ? "" : NullDefaults.text(pod.getStatus().getPhase());
     return switch (phase) {
       case "Succeeded", "Failed" -> false;
-      case "Running" -> Absent.list(pod.getSpec().getInitContainers()).isEmpty();
-      default -> !Absent.text(pod.getSpec().getNodeName()).isEmpty();
+      case "Running" -> NullDefaults.list(pod.getSpec().getInitContainers()).isEmpty();
+      default -> !NullDefaults.text(pod.getSpec().getNodeName()).isEmpty();
     };
   }
 }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -101,7 +101,7 @@ public record MigrationHold(String reason, String message) {
     ObjectMeta meta = stored.getMetadata();
     Map<String, Condition> conditions = new LinkedHashMap<>();
     if (stored.getStatus() != null) {
-      Absent.list(stored.getStatus().conditions())
+      NullDefaults.list(stored.getStatus().conditions())
           .forEach(each -> conditions.put(each.getType(), each));
     }
     for (String type : List.of("Ready", Keys.PREFIX + "Ready", CONDITION)) {

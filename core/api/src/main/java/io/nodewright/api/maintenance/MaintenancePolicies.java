@@ -5,7 +5,7 @@ import io.nodewright.api.resource.Conditions;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.MaintenancePolicyStatus;
 import io.nodewright.api.v1alpha1.MaintenancePolicyStatus.SlotStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.maintenance.Guardrails;
@@ -33,13 +33,13 @@ public final class MaintenancePolicies {
     SpecDecoder decoder = new SpecDecoder();
     Guardrails spec = decoder.decode(policy.getSpec());
     return new MaintenancePolicyView(
-        Absent.text(meta.getName()),
-        Absent.text(meta.getUid()),
-        Absent.text(meta.getResourceVersion()),
+        NullDefaults.text(meta.getName()),
+        NullDefaults.text(meta.getUid()),
+        NullDefaults.text(meta.getResourceVersion()),
         Objects.requireNonNullElse(meta.getGeneration(), 0L),
         spec,
         decoder.problems(),
-        Overrides.read(Absent.map(meta.getAnnotations())),
+        Overrides.read(NullDefaults.map(meta.getAnnotations())),
         read(policy.getStatus()));
   }
 
@@ -96,16 +96,16 @@ public final class MaintenancePolicies {
       return MaintenanceStatus.NONE;
     }
     SortedMap<String, MaintenanceSlot> slots = new TreeMap<>();
-    Absent.map(stored.slots()).forEach((node, slot) -> slots.put(node, read(slot)));
+    NullDefaults.map(stored.slots()).forEach((node, slot) -> slots.put(node, read(slot)));
     return new MaintenanceStatus(
         slots,
-        new TreeMap<>(Absent.map(stored.turns())),
-        Absent.number(stored.selectedNodes(), 0),
-        Absent.number(stored.unavailableNodes(), 0),
-        Absent.number(stored.maxUnavailable(), 0),
+        new TreeMap<>(NullDefaults.map(stored.turns())),
+        NullDefaults.number(stored.selectedNodes(), 0),
+        NullDefaults.number(stored.unavailableNodes(), 0),
+        NullDefaults.number(stored.maxUnavailable(), 0),
         Times.parse(stored.nextWindow()).orElse(Instant.MAX),
-        Absent.list(stored.conditions()).stream().map(Conditions::read).toList(),
-        Absent.list(stored.nextOpenings()).stream()
+        NullDefaults.list(stored.conditions()).stream().map(Conditions::read).toList(),
+        NullDefaults.list(stored.nextOpenings()).stream()
             .flatMap(each -> Times.parse(each).stream())
             .toList());
   }
@@ -113,15 +113,15 @@ public final class MaintenancePolicies {
   /// A phase from a newer release still counts against the budget, but permits nothing.
   private static MaintenanceSlot read(SlotStatus stored) {
     return new MaintenanceSlot(
-        Absent.text(stored.nodeWright()),
+        NullDefaults.text(stored.nodeWright()),
         Stream.of(Phase.values())
             .filter(phase -> phase.word().equals(stored.phase()))
             .findFirst()
             .orElse(Phase.REVOKED),
         Times.parse(stored.since()).orElse(Instant.EPOCH),
-        Absent.flag(stored.disrupted(), true),
-        Absent.text(stored.message()),
+        NullDefaults.flag(stored.disrupted(), true),
+        NullDefaults.text(stored.message()),
         new MaintenanceSlot.Location(
-            Absent.text(stored.domain()), Absent.flag(stored.controlPlane(), false)));
+            NullDefaults.text(stored.domain()), NullDefaults.flag(stored.controlPlane(), false)));
   }
 }

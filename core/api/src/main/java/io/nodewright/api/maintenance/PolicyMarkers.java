@@ -3,7 +3,7 @@ package io.nodewright.api.maintenance;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import java.util.Collection;
 import java.util.SortedMap;
@@ -35,7 +35,7 @@ public final class PolicyMarkers {
   public static SortedMap<String, String> owners(Collection<ConfigMap> markers) {
     SortedMap<String, String> owners = new TreeMap<>();
     markers.stream()
-        .flatMap(each -> Absent.list(each.getMetadata().getOwnerReferences()).stream())
+        .flatMap(each -> NullDefaults.list(each.getMetadata().getOwnerReferences()).stream())
         .forEach(owner -> owners.put(owner.getUid(), owner.getName()));
     return owners;
   }

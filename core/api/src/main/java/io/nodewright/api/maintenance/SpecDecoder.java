@@ -3,8 +3,8 @@ package io.nodewright.api.maintenance;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.nodewright.api.admission.SelectorProblem;
 import io.nodewright.api.v1alpha1.MaintenancePolicySpec;
-import io.nodewright.api.value.Absent;
 import io.nodewright.api.value.Durations;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.maintenance.Window;
@@ -42,38 +42,39 @@ final class SpecDecoder {
       reject("topology.key", topology.key(), "a label key", "topology.kubernetes.io/zone");
     }
     List<Window> windows = new ArrayList<>();
-    var storedWindows = Absent.list(spec.windows());
+    var storedWindows = NullDefaults.list(spec.windows());
     for (int i = 0; i < storedWindows.size(); i++) {
       window("windows[" + i + "]", storedWindows.get(i)).ifPresent(windows::add);
     }
     SortedMap<String, String> expressions = new TreeMap<>();
     SortedMap<String, String> queries = new TreeMap<>();
-    var checks = Absent.list(spec.healthChecks());
+    var checks = NullDefaults.list(spec.healthChecks());
     for (int i = 0; i < checks.size(); i++) {
       var check = checks.get(i);
-      String expression = Absent.text(check.node());
-      String query = check.prometheus() == null ? "" : Absent.text(check.prometheus().query());
+      String expression = NullDefaults.text(check.node());
+      String query =
+          check.prometheus() == null ? "" : NullDefaults.text(check.prometheus().query());
       if (expression.isBlank() == query.isBlank()) {
         problems.add(
             "spec.healthChecks[%d]: set exactly one of node and prometheus.query".formatted(i));
       } else if (query.isBlank()) {
-        expressions.put(Absent.text(check.name()), expression);
+        expressions.put(NullDefaults.text(check.name()), expression);
       } else {
-        queries.put(Absent.text(check.name()), query);
+        queries.put(NullDefaults.text(check.name()), query);
       }
     }
     return new Guardrails(
         selector(spec),
         limit(spec.maxUnavailable()),
-        topology == null ? "" : Absent.text(topology.key()),
-        topology == null ? 1 : Absent.number(topology.maxDomains(), 1),
+        topology == null ? "" : NullDefaults.text(topology.key()),
+        topology == null ? 1 : Math.max(0, NullDefaults.number(topology.maxDomains(), 1)),
         // An incomplete list of windows could end drains that are allowed.
         windows.size() == storedWindows.size() ? windows : List.of(),
-        duration("soak", Absent.text(spec.soak())),
+        duration("soak", NullDefaults.text(spec.soak())),
         expressions,
         queries,
-        duration("healthTimeout", Absent.text(spec.healthTimeout())),
-        afterHealthy(Absent.text(spec.uncordon())));
+        duration("healthTimeout", NullDefaults.text(spec.healthTimeout())),
+        afterHealthy(NullDefaults.text(spec.uncordon())));
   }
 
   /// An invalid selector could have meant any node.
@@ -119,11 +120,14 @@ final class SpecDecoder {
 
   private Optional<Window> window(String path, MaintenancePolicySpec.MaintenanceWindow stored) {
     Optional<Duration> duration =
-        Durations.parse(Absent.text(stored.duration())).filter(Duration::isPositive);
+        Durations.parse(NullDefaults.text(stored.duration())).filter(Duration::isPositive);
     if (duration.isEmpty()) {
       reject(path + ".duration", stored.duration(), "a positive duration in h, m or s", "6h");
     }
-    String zone = Absent.text(stored.timeZone()).isEmpty() ? "UTC" : Absent.text(stored.timeZone());
+    String zone =
+        NullDefaults.text(stored.timeZone()).isEmpty()
+            ? "UTC"
+            : NullDefaults.text(stored.timeZone());
     boolean known = ZoneId.getAvailableZoneIds().contains(zone);
     if (!known) {
       reject(path + ".timeZone", zone, "an IANA time zone", "Europe/Berlin");
@@ -131,7 +135,7 @@ final class SpecDecoder {
     try {
       CronSchedule schedule =
           new CronSchedule(
-              Absent.text(stored.schedule()), known ? ZoneId.of(zone) : ZoneOffset.UTC);
+              NullDefaults.text(stored.schedule()), known ? ZoneId.of(zone) : ZoneOffset.UTC);
       return duration.filter(_ -> known).map(length -> new Window(schedule, length));
     } catch (IllegalArgumentException e) {
       reject(
@@ -146,6 +150,6 @@ final class SpecDecoder {
   private void reject(String path, @Nullable String value, String expected, String example) {
     problems.add(
         "spec.%s: \"%s\" is not %s; for example, \"%s\""
-            .formatted(path, Absent.text(value), expected, example));
+            .formatted(path, NullDefaults.text(value), expected, example));
   }
 }

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.drain.CordonFacts;
@@ -30,9 +30,9 @@ public final class CordonClaims {
 
   /// The other field managers of `spec.unschedulable`, sorted.
   static List<String> of(ObjectMeta meta) {
-    return Absent.list(meta.getManagedFields()).stream()
+    return NullDefaults.list(meta.getManagedFields()).stream()
         .filter(entry -> cordons(entry) && !ours(entry))
-        .map(entry -> Absent.text(entry.getManager()))
+        .map(entry -> NullDefaults.text(entry.getManager()))
         .distinct()
         .sorted()
         .toList();
@@ -81,7 +81,7 @@ public final class CordonClaims {
   private static List<PatchOperation.Remove> disown(
       Node node, Predicate<ManagedFieldsEntry> manager) {
     List<PatchOperation.Remove> operations = new ArrayList<>();
-    List<ManagedFieldsEntry> entries = Absent.list(node.getMetadata().getManagedFields());
+    List<ManagedFieldsEntry> entries = NullDefaults.list(node.getMetadata().getManagedFields());
     for (int i = 0; i < entries.size(); i++) {
       if (cordons(entries.get(i)) && manager.test(entries.get(i))) {
         operations.add(

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.rollout.Taint;
@@ -62,21 +62,21 @@ public final class NodeViews {
     NodeStatus status = node.getStatus();
     return new NodeView(
         name,
-        Absent.text(meta.getUid()),
-        Absent.text(meta.getResourceVersion()),
-        labels(name, Absent.map(meta.getLabels())),
+        NullDefaults.text(meta.getUid()),
+        NullDefaults.text(meta.getResourceVersion()),
+        labels(name, NullDefaults.map(meta.getLabels())),
         spec == null ? List.of() : taints(spec),
-        spec != null && Absent.flag(spec.getUnschedulable(), false),
-        Absent.map(meta.getAnnotations()).containsKey(Keys.RUNTIME_REQUIRED_CORDON),
-        Absent.map(meta.getAnnotations()).keySet().stream()
+        spec != null && NullDefaults.flag(spec.getUnschedulable(), false),
+        NullDefaults.map(meta.getAnnotations()).containsKey(Keys.RUNTIME_REQUIRED_CORDON),
+        NullDefaults.map(meta.getAnnotations()).keySet().stream()
             .noneMatch(key -> key.startsWith(Keys.PREFIX)),
-        Keys.ignored(Absent.map(meta.getLabels())),
+        Keys.ignored(NullDefaults.map(meta.getLabels())),
         bootId(status),
         records(meta),
         status == null ? new TreeMap<>() : conditions(status),
         marks(meta),
         status != null
-            && Absent.list(status.getConditions()).stream()
+            && NullDefaults.list(status.getConditions()).stream()
                 .anyMatch(each -> "Ready".equals(each.getType()) && holds(each)),
         teardown(node));
   }
@@ -86,20 +86,20 @@ public final class NodeViews {
     NodeStatus status = node.getStatus();
     if (status == null
         || node.getSpec() == null
-        || !Absent.flag(node.getSpec().getUnschedulable(), false)) {
+        || !NullDefaults.flag(node.getSpec().getUnschedulable(), false)) {
       return deleting ? new NodeTeardown(true, List.of(), List.of()) : NodeTeardown.NONE;
     }
     return new NodeTeardown(
         deleting,
-        Absent.list(status.getVolumesAttached()).stream()
-            .map(each -> Absent.text(each.getName()))
+        NullDefaults.list(status.getVolumesAttached()).stream()
+            .map(each -> NullDefaults.text(each.getName()))
             .sorted()
             .toList(),
-        Absent.list(status.getVolumesInUse()).stream().sorted().toList());
+        NullDefaults.list(status.getVolumesInUse()).stream().sorted().toList());
   }
 
   private static NodeMarks marks(ObjectMeta meta) {
-    Map<String, String> annotations = Absent.map(meta.getAnnotations());
+    Map<String, String> annotations = NullDefaults.map(meta.getAnnotations());
     NodeMarks marks =
         new NodeMarks(
             CordonClaims.of(meta),
@@ -120,19 +120,19 @@ public final class NodeViews {
 
   private static List<Taint> taints(NodeSpec spec) {
     List<Taint> taints = new ArrayList<>();
-    Absent.list(spec.getTaints()).forEach(each -> taints.add(Tolerations.read(each)));
+    NullDefaults.list(spec.getTaints()).forEach(each -> taints.add(Tolerations.read(each)));
     return taints;
   }
 
   private static String bootId(@Nullable NodeStatus status) {
     return status == null || status.getNodeInfo() == null
         ? ""
-        : Absent.text(status.getNodeInfo().getBootID());
+        : NullDefaults.text(status.getNodeInfo().getBootID());
   }
 
   private SortedMap<String, NodeRecord> records(ObjectMeta meta) {
     SortedMap<String, CarriedKeys> carried = new TreeMap<>();
-    Absent.map(meta.getAnnotations())
+    NullDefaults.map(meta.getAnnotations())
         .forEach(
             (key, text) -> {
               int underscore = key.startsWith(Keys.PREFIX) ? key.indexOf('_') + 1 : 0;
@@ -148,7 +148,7 @@ public final class NodeViews {
               }
             });
     String statusLabel = CarriedKeys.name(NodeEdit.Key.STATUS_LABEL, "");
-    Absent.map(meta.getLabels())
+    NullDefaults.map(meta.getLabels())
         .forEach(
             (key, text) -> {
               if (key.startsWith(statusLabel) && key.length() > statusLabel.length()) {
@@ -168,8 +168,8 @@ public final class NodeViews {
   private SortedMap<String, NodeConditions> conditions(NodeStatus status) {
     SortedMap<String, NodeCondition> notReady = new TreeMap<>();
     SortedMap<String, NodeCondition> erroring = new TreeMap<>();
-    for (NodeCondition each : Absent.list(status.getConditions())) {
-      String type = Absent.text(each.getType());
+    for (NodeCondition each : NullDefaults.list(status.getConditions())) {
+      String type = NullDefaults.text(each.getType());
       if (type.startsWith(Keys.PREFIX) && type.endsWith(NOT_READY)) {
         notReady.put(nodeWrightOf(type, NOT_READY), each);
       } else if (type.startsWith(Keys.PREFIX) && type.endsWith(ERRORING)) {
@@ -203,6 +203,6 @@ public final class NodeViews {
   private Instant since(@Nullable NodeCondition condition) {
     return condition == null
         ? Instant.EPOCH
-        : shared.time(Absent.text(condition.getLastTransitionTime()));
+        : shared.time(NullDefaults.text(condition.getLastTransitionTime()));
   }
 }

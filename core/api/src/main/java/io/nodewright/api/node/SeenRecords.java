@@ -2,7 +2,7 @@ package io.nodewright.api.node;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 
@@ -16,7 +16,8 @@ public final class SeenRecords {
   /// @param now the node as it is
   /// @param seen the node as it was decided on
   public static boolean same(Node now, NodeView seen, String nodeWright) {
-    String text = Absent.map(now.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));
+    String text =
+        NullDefaults.map(now.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));
     return (text == null ? NodeRecord.ABSENT : text).equals(seen.record(nodeWright).stateText());
   }
 }

@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
-import io.nodewright.api.value.Absent;
 import io.nodewright.api.value.Durations;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.drain.PodRef;
 import java.time.Duration;
 import java.util.List;
@@ -66,10 +66,10 @@ public final class Evictions {
       return Optional.empty();
     }
     List<String> texts =
-        Absent.list(answer.getDetails().getCauses()).stream()
+        NullDefaults.list(answer.getDetails().getCauses()).stream()
             .filter(cause -> BUDGET.equals(cause.getReason()))
             .map(StatusCause::getMessage)
-            .map(Absent::text)
+            .map(NullDefaults::text)
             .toList();
     return texts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", texts));
   }

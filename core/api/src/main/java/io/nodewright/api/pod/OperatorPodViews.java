@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.drain.Placement;
@@ -35,7 +35,8 @@ public final class OperatorPodViews {
         .filter(pod -> !pod.isMarkedForDeletion() && !PodViews.finished(pod.getStatus()))
         .map(
             pod ->
-                new OperatorFallback.Replica(Absent.text(pod.getSpec().getNodeName()), ready(pod)))
+                new OperatorFallback.Replica(
+                    NullDefaults.text(pod.getSpec().getNodeName()), ready(pod)))
         .toList();
   }
 
@@ -47,13 +48,15 @@ public final class OperatorPodViews {
             .map(NodeSelector::getNodeSelectorTerms)
             .orElse(List.of(new NodeSelectorTerm()));
     return new Placement(
-        terms.stream().map(term -> selector(Absent.map(spec.getNodeSelector()), term)).toList(),
-        Absent.list(spec.getTolerations()).stream().map(Tolerations::read).toList());
+        terms.stream()
+            .map(term -> selector(NullDefaults.map(spec.getNodeSelector()), term))
+            .toList(),
+        NullDefaults.list(spec.getTolerations()).stream().map(Tolerations::read).toList());
   }
 
   private static LabelSelector selector(Map<String, String> labels, NodeSelectorTerm term) {
     List<LabelSelectorRequirement> expressions =
-        Absent.list(term.getMatchExpressions()).stream()
+        NullDefaults.list(term.getMatchExpressions()).stream()
             .map(
                 each ->
                     new LabelSelectorRequirement(
@@ -69,7 +72,7 @@ public final class OperatorPodViews {
 
   private static boolean ready(Pod pod) {
     return pod.getStatus() != null
-        && Absent.list(pod.getStatus().getConditions()).stream()
+        && NullDefaults.list(pod.getStatus().getConditions()).stream()
             .anyMatch(each -> "Ready".equals(each.getType()) && "True".equals(each.getStatus()));
   }
 }

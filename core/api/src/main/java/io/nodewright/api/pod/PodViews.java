@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.drain.Placement;
@@ -32,34 +32,37 @@ public final class PodViews {
   /// What decisions need of a pod; empty while it is on no node.
   public Optional<PodView> of(Pod pod) {
     PodSpec spec = pod.getSpec();
-    if (spec == null || Absent.text(spec.getNodeName()).isEmpty()) {
+    if (spec == null || NullDefaults.text(spec.getNodeName()).isEmpty()) {
       return Optional.empty();
     }
     ObjectMeta meta = pod.getMetadata();
-    Map<String, String> labels = Absent.map(meta.getLabels());
+    Map<String, String> labels = NullDefaults.map(meta.getLabels());
     return Optional.of(
         new PodView(
             new PodRef(
-                Absent.text(meta.getNamespace()), meta.getName(), Absent.text(meta.getUid())),
+                NullDefaults.text(meta.getNamespace()),
+                meta.getName(),
+                NullDefaults.text(meta.getUid())),
             spec.getNodeName(),
             new TreeMap<>(labels),
             finished(pod.getStatus()),
             mirror(meta),
             PodView.tolerateCordon(
-                Absent.list(spec.getTolerations()).stream().map(Tolerations::read).toList()),
+                NullDefaults.list(spec.getTolerations()).stream().map(Tolerations::read).toList()),
             namespace.equals(meta.getNamespace())
                 && labels.containsKey(Keys.NAME)
                 && labels.containsKey(Keys.PACKAGE),
             controller(meta),
             meta.getDeletionTimestamp() != null,
-            Absent.list(spec.getVolumes()).stream().anyMatch(each -> each.getEmptyDir() != null),
+            NullDefaults.list(spec.getVolumes()).stream()
+                .anyMatch(each -> each.getEmptyDir() != null),
             owner(meta).map(OwnerReference::getUid).orElse(""),
             false,
             Times.parse(meta.getDeletionTimestamp())
                 .map(
                     due ->
                         new PodView.Termination(
-                            due, List.copyOf(Absent.list(meta.getFinalizers()))))
+                            due, List.copyOf(NullDefaults.list(meta.getFinalizers()))))
                 .orElse(PodView.Termination.NONE),
             claims(meta, spec),
             namespace.equals(meta.getNamespace()) && labels.containsKey(Keys.OPERATOR_POD)
@@ -68,7 +71,7 @@ public final class PodViews {
   }
 
   private static List<String> claims(ObjectMeta meta, PodSpec spec) {
-    return Absent.list(spec.getVolumes()).stream()
+    return NullDefaults.list(spec.getVolumes()).stream()
         .filter(each -> each.getPersistentVolumeClaim() != null || each.getEphemeral() != null)
         .map(
             each ->
@@ -80,19 +83,19 @@ public final class PodViews {
   }
 
   static boolean finished(PodStatus status) {
-    String phase = status == null ? "" : Absent.text(status.getPhase());
+    String phase = status == null ? "" : NullDefaults.text(status.getPhase());
     return phase.equals("Succeeded") || phase.equals("Failed");
   }
 
   private static boolean mirror(ObjectMeta meta) {
-    return Absent.map(meta.getAnnotations()).containsKey(MIRROR)
-        || Absent.list(meta.getOwnerReferences()).stream()
+    return NullDefaults.map(meta.getAnnotations()).containsKey(MIRROR)
+        || NullDefaults.list(meta.getOwnerReferences()).stream()
             .anyMatch(each -> "Node".equals(each.getKind()));
   }
 
   private static Optional<OwnerReference> owner(ObjectMeta meta) {
-    return Absent.list(meta.getOwnerReferences()).stream()
-        .filter(each -> Absent.flag(each.getController(), false))
+    return NullDefaults.list(meta.getOwnerReferences()).stream()
+        .filter(each -> NullDefaults.flag(each.getController(), false))
         .findFirst();
   }
 

@@ -1,7 +1,7 @@
 package io.nodewright.api.resource;
 
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.status.Condition;
 import java.time.Instant;
@@ -14,15 +14,15 @@ public final class Conditions {
 
   /// Decodes a stored condition.
   public static Condition read(io.fabric8.kubernetes.api.model.Condition stored) {
-    String type = Absent.text(stored.getType());
+    String type = NullDefaults.text(stored.getType());
     boolean prefixed = type.startsWith(Keys.PREFIX);
     String bare = prefixed ? type.substring(Keys.PREFIX.length()) : type;
     return new Condition(
         bare,
         prefixed,
         "True".equals(stored.getStatus()),
-        Absent.text(stored.getReason()),
-        Absent.text(stored.getMessage()),
+        NullDefaults.text(stored.getReason()),
+        NullDefaults.text(stored.getMessage()),
         stored.getObservedGeneration() == null ? 0 : stored.getObservedGeneration(),
         Times.parse(stored.getLastTransitionTime()).orElse(Instant.EPOCH));
   }

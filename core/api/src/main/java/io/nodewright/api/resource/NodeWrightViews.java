@@ -7,7 +7,7 @@ import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.drain.DrainSettings;
@@ -60,24 +60,24 @@ public final class NodeWrightViews {
       io.nodewright.engine.snapshot.NodeWrightSpec spec,
       List<String> specProblems) {
     ObjectMeta meta = stored.getMetadata();
-    Map<String, String> annotations = Absent.map(meta.getAnnotations());
+    Map<String, String> annotations = NullDefaults.map(meta.getAnnotations());
     return new NodeWrightView(
         meta.getName(),
-        Absent.text(meta.getUid()),
-        Absent.text(meta.getResourceVersion()),
+        NullDefaults.text(meta.getUid()),
+        NullDefaults.text(meta.getResourceVersion()),
         meta.getGeneration() == null ? 0 : meta.getGeneration(),
         Times.parse(meta.getCreationTimestamp()).orElse(Instant.EPOCH),
         Keys.TRUE.equals(annotations.get(Keys.PAUSE)),
         Keys.TRUE.equals(annotations.get(Keys.DISABLE)),
         meta.getDeletionTimestamp() != null,
-        Absent.list(meta.getFinalizers()).contains(Keys.FINALIZER),
-        Absent.text(annotations.get(Keys.OPERATOR_VERSION)),
+        NullDefaults.list(meta.getFinalizers()).contains(Keys.FINALIZER),
+        NullDefaults.text(annotations.get(Keys.OPERATOR_VERSION)),
         spec,
         specProblems,
         Statuses.read(stored.getStatus()),
         StoppedCompartments.read(annotations.get(Keys.STOPPED_COMPARTMENTS)),
         meta.getDeletionTimestamp() != null
-            && Absent.list(meta.getFinalizers()).contains("foregroundDeletion"));
+            && NullDefaults.list(meta.getFinalizers()).contains("foregroundDeletion"));
   }
 
   private static io.nodewright.engine.snapshot.NodeWrightSpec read(
@@ -85,18 +85,18 @@ public final class NodeWrightViews {
     return new io.nodewright.engine.snapshot.NodeWrightSpec(
         problems.selector("spec.nodeSelectors", stored.nodeSelectors()),
         budget(stored.interruptionBudget(), problems),
-        Absent.text(stored.deploymentPolicy()),
+        NullDefaults.text(stored.deploymentPolicy()),
         reset(stored.deploymentPolicyOptions()),
-        Absent.number(stored.priority(), PRIORITY),
+        NullDefaults.number(stored.priority(), PRIORITY),
         sequencing(stored.sequencing(), problems),
-        Absent.flag(stored.serial(), false),
+        NullDefaults.flag(stored.serial(), false),
         problems.selector("spec.podNonInterruptLabels", stored.podNonInterruptLabels()),
         drain(stored.drainConfig(), problems),
-        Absent.list(stored.additionalTolerations()).stream().map(Tolerations::read).toList(),
-        Absent.flag(stored.runtimeRequired(), false),
-        Absent.flag(stored.autoTaintNewNodes(), false),
-        Absent.flag(stored.runtimeRequiredCordonAfter(), false),
-        new PackageSpecs(problems).read(Absent.map(stored.packages())));
+        NullDefaults.list(stored.additionalTolerations()).stream().map(Tolerations::read).toList(),
+        NullDefaults.flag(stored.runtimeRequired(), false),
+        NullDefaults.flag(stored.autoTaintNewNodes(), false),
+        NullDefaults.flag(stored.runtimeRequiredCordonAfter(), false),
+        new PackageSpecs(problems).read(NullDefaults.map(stored.packages())));
   }
 
   private static Budget budget(@Nullable InterruptionBudget stored, SpecProblems problems) {
@@ -105,10 +105,15 @@ public final class NodeWrightViews {
     if (percent != null && count != null) {
       problems.add("spec.interruptionBudget", "both percent and count are set; remove one");
     }
-    if (count != null) {
-      return new Budget.Count(count);
+    try {
+      if (count != null) {
+        return new Budget.Count(count);
+      }
+      return percent == null ? new Budget.Unset() : new Budget.Percent(percent);
+    } catch (IllegalArgumentException e) {
+      problems.add("spec.interruptionBudget", String.valueOf(e.getMessage()));
+      return new Budget.Count(1);
     }
-    return percent == null ? new Budget.Unset() : new Budget.Percent(percent);
   }
 
   /// The object's presence is the override; its member is true by default.
@@ -116,13 +121,13 @@ public final class NodeWrightViews {
     if (stored == null) {
       return ResetOnCompletion.BY_POLICY;
     }
-    return Absent.flag(stored.resetBatchStateOnCompletion(), true)
+    return NullDefaults.flag(stored.resetBatchStateOnCompletion(), true)
         ? ResetOnCompletion.YES
         : ResetOnCompletion.NO;
   }
 
   private static Sequencing sequencing(@Nullable String word, SpecProblems problems) {
-    return switch (Absent.text(word)) {
+    return switch (NullDefaults.text(word)) {
       case "all" -> Sequencing.ALL;
       case "", "node" -> Sequencing.NODE;
       default -> {
@@ -137,10 +142,10 @@ public final class NodeWrightViews {
       return new DrainSettings(false, true, true, true, Duration.ZERO, OWN_GRACE);
     }
     return new DrainSettings(
-        Absent.flag(stored.disableEviction(), false),
-        Absent.flag(stored.deleteEmptyDirData(), true),
-        Absent.flag(stored.force(), true),
-        Absent.flag(stored.ignoreDaemonSets(), true),
+        NullDefaults.flag(stored.disableEviction(), false),
+        NullDefaults.flag(stored.deleteEmptyDirData(), true),
+        NullDefaults.flag(stored.force(), true),
+        NullDefaults.flag(stored.ignoreDaemonSets(), true),
         problems.duration("spec.drainConfig.timeout", stored.timeout()).orElse(Duration.ZERO),
         problems.duration("spec.drainConfig.gracePeriod", stored.gracePeriod()).orElse(OWN_GRACE),
         problems

@@ -4,8 +4,8 @@ import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.ResourceOverrides;
 import io.nodewright.api.v1alpha1.UninstallSettings;
-import io.nodewright.api.value.Absent;
 import io.nodewright.api.value.EnvEntries;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Quantities;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.Limit;
@@ -45,7 +45,7 @@ final class PackageSpecs {
       String path, String name, @Nullable PackageDefinition definition) {
     try {
       return Optional.of(
-          new PackageRef(name, definition == null ? "" : Absent.text(definition.version())));
+          new PackageRef(name, definition == null ? "" : NullDefaults.text(definition.version())));
     } catch (IllegalArgumentException e) {
       problems.add(path, e.getMessage() + "; a package needs a name and a version");
       return Optional.empty();
@@ -56,19 +56,19 @@ final class PackageSpecs {
     UninstallSettings uninstall = stored.uninstall();
     return new PackageSpec(
         ref,
-        Absent.text(stored.image()),
-        Absent.text(stored.containerSHA()),
-        Absent.text(stored.agentImageOverride()),
+        NullDefaults.text(stored.image()),
+        NullDefaults.text(stored.containerSHA()),
+        NullDefaults.text(stored.agentImageOverride()),
         ownInterrupt(path + ".interrupt", stored.interrupt()),
-        new TreeMap<>(Absent.map(stored.dependsOn())),
-        new TreeMap<>(Absent.map(stored.configMap())),
-        configInterrupts(path + ".configInterrupts", Absent.map(stored.configInterrupts())),
-        EnvEntries.read(Absent.list(stored.env())),
+        new TreeMap<>(NullDefaults.map(stored.dependsOn())),
+        new TreeMap<>(NullDefaults.map(stored.configMap())),
+        configInterrupts(path + ".configInterrupts", NullDefaults.map(stored.configInterrupts())),
+        EnvEntries.read(NullDefaults.list(stored.env())),
         resources(path + ".resources", stored.resources()),
         limit(path + ".gracefulShutdown", stored.gracefulShutdown()),
         limit(path + ".stageTimeout", stored.stageTimeout()),
-        uninstall != null && Absent.flag(uninstall.enabled(), false),
-        uninstall != null && Absent.flag(uninstall.apply(), false));
+        uninstall != null && NullDefaults.flag(uninstall.enabled(), false),
+        uninstall != null && NullDefaults.flag(uninstall.apply(), false));
   }
 
   private Interrupt ownInterrupt(String path, @Nullable InterruptDefinition stored) {
@@ -88,10 +88,10 @@ final class PackageSpecs {
   }
 
   private Optional<Interrupt.Of> interrupt(String path, @Nullable InterruptDefinition stored) {
-    String word = stored == null ? "" : Absent.text(stored.type());
+    String word = stored == null ? "" : NullDefaults.text(stored.type());
     for (Interrupt.Type type : Interrupt.Type.values()) {
       if (stored != null && type.word().equals(word)) {
-        return Optional.of(new Interrupt.Of(type, Absent.list(stored.services())));
+        return Optional.of(new Interrupt.Of(type, NullDefaults.list(stored.services())));
       }
     }
     problems.add(

@@ -9,7 +9,7 @@ import io.nodewright.api.v1alpha1.FixedStrategy;
 import io.nodewright.api.v1alpha1.LinearStrategy;
 import io.nodewright.api.v1alpha1.PolicyBudget;
 import io.nodewright.api.v1alpha1.PolicyStrategy;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.CompartmentSpec;
@@ -38,7 +38,8 @@ public final class PolicyViews {
     DefaultCompartment defaults = spec == null ? null : spec.defaults();
     List<CompartmentSpec> compartments = new ArrayList<>();
     if (spec != null) {
-      Absent.list(spec.compartments()).forEach(each -> read(each).ifPresent(compartments::add));
+      NullDefaults.list(spec.compartments())
+          .forEach(each -> read(each).ifPresent(compartments::add));
     }
     return new PolicyView(
         stored.getMetadata().getName(),
@@ -48,7 +49,7 @@ public final class PolicyViews {
             budget(defaults == null ? null : defaults.budget()),
             strategy(defaults == null ? null : defaults.strategy())),
         compartments,
-        spec == null || Absent.flag(spec.resetBatchStateOnCompletion(), true));
+        spec == null || NullDefaults.flag(spec.resetBatchStateOnCompletion(), true));
   }
 
   private static Optional<CompartmentSpec> read(Compartment stored) {
@@ -59,7 +60,7 @@ public final class PolicyViews {
         .map(
             selector ->
                 new CompartmentSpec(
-                    Absent.text(stored.name()),
+                    NullDefaults.text(stored.name()),
                     selector,
                     budget(stored.budget()),
                     strategy(stored.strategy())));
@@ -68,30 +69,35 @@ public final class PolicyViews {
   private static Budget budget(@Nullable PolicyBudget stored) {
     Integer percent = stored == null ? null : stored.percent();
     Integer count = stored == null ? null : stored.count();
-    if (percent != null && count == null) {
+    if (percent != null && count == null && percent >= 0 && percent <= 100) {
       return new Budget.Percent(percent);
     }
-    return count != null && percent == null ? new Budget.Count(count) : ONE_NODE;
+    return count != null && percent == null && count >= 0 ? new Budget.Count(count) : ONE_NODE;
   }
 
   private static Strategy strategy(@Nullable PolicyStrategy stored) {
-    if (stored == null) {
-      return new Strategy.None();
+    try {
+      return stored == null ? new Strategy.None() : decode(stored);
+    } catch (IllegalArgumentException outOfRange) {
+      return ONE_BY_ONE;
     }
+  }
+
+  private static Strategy decode(PolicyStrategy stored) {
     List<Strategy> given = new ArrayList<>();
     FixedStrategy fixed = stored.fixed();
     if (fixed != null) {
       given.add(
           new Strategy.Fixed(
-              Absent.number(fixed.initialBatch(), 1),
+              NullDefaults.number(fixed.initialBatch(), 1),
               thresholds(fixed.batchThreshold(), fixed.failureThreshold(), fixed.safetyLimit())));
     }
     LinearStrategy linear = stored.linear();
     if (linear != null) {
       given.add(
           new Strategy.Linear(
-              Absent.number(linear.initialBatch(), 1),
-              Absent.number(linear.delta(), 1),
+              NullDefaults.number(linear.initialBatch(), 1),
+              NullDefaults.number(linear.delta(), 1),
               thresholds(
                   linear.batchThreshold(), linear.failureThreshold(), linear.safetyLimit())));
     }
@@ -99,8 +105,8 @@ public final class PolicyViews {
     if (growing != null) {
       given.add(
           new Strategy.Exponential(
-              Absent.number(growing.initialBatch(), 1),
-              Absent.number(growing.growthFactor(), 2),
+              NullDefaults.number(growing.initialBatch(), 1),
+              NullDefaults.number(growing.growthFactor(), 2),
               thresholds(
                   growing.batchThreshold(), growing.failureThreshold(), growing.safetyLimit())));
     }
@@ -110,8 +116,8 @@ public final class PolicyViews {
   private static Thresholds thresholds(
       @Nullable Integer batch, @Nullable Integer failures, @Nullable Integer safety) {
     return new Thresholds(
-        Absent.number(batch, Thresholds.DEFAULTS.batchThreshold()),
-        Absent.number(failures, Thresholds.DEFAULTS.failureThreshold()),
-        Absent.number(safety, Thresholds.DEFAULTS.safetyLimit()));
+        NullDefaults.number(batch, Thresholds.DEFAULTS.batchThreshold()),
+        NullDefaults.number(failures, Thresholds.DEFAULTS.failureThreshold()),
+        NullDefaults.number(safety, Thresholds.DEFAULTS.safetyLimit()));
   }
 }

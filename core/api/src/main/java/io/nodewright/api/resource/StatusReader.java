@@ -4,7 +4,8 @@ import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.api.v1alpha1.PackageStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.v1alpha1.WaitStatus;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -12,9 +13,14 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.rollout.BatchState;
+import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.WaitSummary;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -33,22 +39,53 @@ final class StatusReader {
   }
 
   PublishedStatus read() {
+    List<WaitStatus> waits = stored.waits();
+    List<Condition> conditions =
+        NullDefaults.list(stored.conditions()).stream().map(Conditions::read).toList();
+    return read(
+        conditions,
+        waits == null
+            ? WaitSummary.fromOlderStatus(conditions)
+            : waits.stream().flatMap(each -> summary(each).stream()).toList());
+  }
+
+  /// Empty for a reason that only a newer version knows.
+  private static Optional<WaitSummary> summary(WaitStatus stored) {
+    Optional<Since> since = Times.parse(stored.since()).map(Since.At::new);
+    return Verdict.Reason.of(NullDefaults.text(stored.reason()))
+        .filter(_ -> since.isPresent())
+        .map(
+            reason ->
+                new Verdict(
+                    NullDefaults.text(stored.node()),
+                    NullDefaults.text(stored.packageName()),
+                    reason,
+                    NullDefaults.text(stored.message()),
+                    since.orElseThrow(),
+                    NullDefaults.text(stored.remedy())))
+        .map(
+            first ->
+                new WaitSummary(first, Math.max(1, NullDefaults.number(stored.nodeCount(), 1))));
+  }
+
+  private PublishedStatus read(List<Condition> conditions, List<WaitSummary> waits) {
     return new PublishedStatus(
-        Status.of(Absent.text(stored.status())).orElse(Status.UNKNOWN),
+        Status.of(NullDefaults.text(stored.status())).orElse(Status.UNKNOWN),
         true,
         stored.observedGeneration() == null ? 0 : stored.observedGeneration(),
         readable(stored.nodeStatus(), Status::of),
         readable(stored.nodeState(), StatusReader::nodeState),
-        Absent.number(stored.nodesInProgress(), 0),
+        NullDefaults.number(stored.nodesInProgress(), 0),
         stored.completeNodes() == null ? "0/0" : stored.completeNodes(),
-        Absent.text(stored.packageList()),
-        Absent.list(stored.conditions()).stream().map(Conditions::read).toList(),
+        NullDefaults.text(stored.packageList()),
+        conditions,
         readable(stored.nodePriority(), Times::parse),
-        Absent.number(stored.nodeOrderOffset(), 0),
+        NullDefaults.number(stored.nodeOrderOffset(), 0),
         readable(stored.nodeOrder(), Optional::of),
         readable(stored.nodeBootIds(), Optional::of),
         readable(stored.configUpdates(), Optional::of),
-        readable(stored.compartmentStatuses(), StatusReader::compartment));
+        readable(stored.compartmentStatuses(), StatusReader::compartment),
+        waits);
   }
 
   private static Optional<NodeState.Known> nodeState(Map<String, PackageStatus> packages) {
@@ -61,22 +98,22 @@ final class StatusReader {
   }
 
   private static Optional<PackageRecord> entry(PackageStatus stored) {
-    Optional<Stage> stage = Stage.of(Absent.text(stored.stage()));
-    Optional<StageState> state = StageState.of(Absent.text(stored.state()));
-    String name = Absent.text(stored.name());
-    String version = Absent.text(stored.version());
+    Optional<Stage> stage = Stage.of(NullDefaults.text(stored.stage()));
+    Optional<StageState> state = StageState.of(NullDefaults.text(stored.state()));
+    String name = NullDefaults.text(stored.name());
+    String version = NullDefaults.text(stored.version());
     if (stage.isEmpty() || state.isEmpty() || name.isBlank() || version.isBlank()) {
       return Optional.empty();
     }
     return Optional.of(
         new PackageRecord(
             new PackageRef(name, version),
-            Absent.text(stored.image()),
-            Absent.text(stored.containerSHA()),
+            NullDefaults.text(stored.image()),
+            NullDefaults.text(stored.containerSHA()),
             stage.get(),
             state.get(),
-            Absent.number(stored.restarts(), 0),
-            Absent.flag(stored.interruptPending(), false),
+            NullDefaults.number(stored.restarts(), 0),
+            NullDefaults.flag(stored.interruptPending(), false),
             0,
             Collections.emptySortedMap()));
   }
@@ -84,11 +121,11 @@ final class StatusReader {
   private static Optional<PublishedStatus.CompartmentStatus> compartment(CompartmentStatus stored) {
     return Optional.of(
         new PublishedStatus.CompartmentStatus(
-            Absent.number(stored.matched(), 0),
-            Absent.number(stored.ceiling(), 0),
-            Absent.number(stored.inProgress(), 0),
-            Absent.number(stored.completed(), 0),
-            Absent.number(stored.progressPercent(), 0),
+            NullDefaults.number(stored.matched(), 0),
+            NullDefaults.number(stored.ceiling(), 0),
+            NullDefaults.number(stored.inProgress(), 0),
+            NullDefaults.number(stored.completed(), 0),
+            NullDefaults.number(stored.progressPercent(), 0),
             batch(stored.batchState())));
   }
 
@@ -97,20 +134,20 @@ final class StatusReader {
       return BatchState.NONE;
     }
     return new BatchState(
-        Absent.number(stored.currentBatch(), 0),
-        Absent.number(stored.consecutiveFailures(), 0),
-        Absent.number(stored.completedNodes(), 0),
-        Absent.number(stored.failedNodes(), 0),
-        Absent.number(stored.lastBatchSize(), 0),
-        Absent.flag(stored.lastBatchFailed(), false),
-        Absent.flag(stored.shouldStop(), false),
-        new TreeSet<>(Absent.list(stored.currentBatchNodes())));
+        NullDefaults.number(stored.currentBatch(), 0),
+        NullDefaults.number(stored.consecutiveFailures(), 0),
+        NullDefaults.number(stored.completedNodes(), 0),
+        NullDefaults.number(stored.failedNodes(), 0),
+        NullDefaults.number(stored.lastBatchSize(), 0),
+        NullDefaults.flag(stored.lastBatchFailed(), false),
+        NullDefaults.flag(stored.shouldStop(), false),
+        new TreeSet<>(NullDefaults.list(stored.currentBatchNodes())));
   }
 
   private static <V, W> SortedMap<String, W> readable(
       @Nullable Map<String, V> stored, Function<V, Optional<W>> each) {
     SortedMap<String, W> read = new TreeMap<>();
-    Absent.map(stored)
+    NullDefaults.map(stored)
         .forEach(
             (key, value) -> {
               if (value != null) {

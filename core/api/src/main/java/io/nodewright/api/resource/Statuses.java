@@ -4,12 +4,16 @@ import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.api.v1alpha1.PackageStatus;
+import io.nodewright.api.v1alpha1.WaitStatus;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.WaitSummary;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +61,8 @@ public final class Statuses {
         mapped(status.nodeOrder(), order -> order),
         mapped(status.nodeBootIds(), id -> id),
         mapped(status.configUpdates(), keys -> keys),
-        mapped(status.compartments(), Statuses::write));
+        mapped(status.compartments(), Statuses::write),
+        status.waits().isEmpty() ? null : status.waits().stream().map(Statuses::write).toList());
   }
 
   /// Whether two statuses are stored alike: in memory, times have fractions of seconds that the API
@@ -111,6 +116,18 @@ public final class Statuses {
         nonZero(batch.lastBatchSize()),
         onlyTrue(batch.lastBatchFailed()),
         batch.currentBatchNodes().isEmpty() ? null : List.copyOf(batch.currentBatchNodes()));
+  }
+
+  private static WaitStatus write(WaitSummary wait) {
+    Verdict first = wait.first();
+    return new WaitStatus(
+        first.reason().word(),
+        first.node(),
+        first.packageName().isEmpty() ? null : first.packageName(),
+        first.since() instanceof Since.At(var time) ? Times.text(time) : null,
+        first.message(),
+        first.remedy().isEmpty() ? null : first.remedy(),
+        wait.nodeCount());
   }
 
   private static <V, W> @Nullable Map<String, W> mapped(

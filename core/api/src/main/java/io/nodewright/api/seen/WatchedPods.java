@@ -34,7 +34,7 @@ public final class WatchedPods implements AutoCloseable {
   private static final int MAX_ERROR_LENGTH = 300;
 
   private final PodWatches watches;
-  private final Alarm alarm;
+  private final Enqueuer alarm;
   private final InstantSource clock;
   private final Map<String, SortedSet<String>> wanted = new HashMap<>();
   private final SortedMap<String, PodWatch> byNode = new TreeMap<>();
@@ -49,10 +49,16 @@ public final class WatchedPods implements AutoCloseable {
   /// @param watches starts watches
   /// @param alarm woken when a watched pod changes
   /// @param clock of the process
-  public WatchedPods(PodWatches watches, Alarm alarm, InstantSource clock) {
+  public WatchedPods(PodWatches watches, Enqueuer alarm, InstantSource clock) {
     this.watches = watches;
     this.alarm = alarm;
     this.clock = clock;
+  }
+
+  /// @deprecated pass an [Enqueuer]
+  @Deprecated
+  public WatchedPods(PodWatches watches, Alarm alarm, InstantSource clock) {
+    this(watches, new AlarmEnqueuer(alarm), clock);
   }
 
   /// Watches the pods of these nodes from now on, and no longer those that nobody wants.
@@ -78,7 +84,7 @@ public final class WatchedPods implements AutoCloseable {
               return goes;
             });
     for (String node : all) {
-      byNode.computeIfAbsent(node, name -> watches.ofNode(name, alarm::wakeAll));
+      byNode.computeIfAbsent(node, name -> watches.ofNode(name, alarm::enqueueAll));
     }
   }
 
@@ -106,7 +112,7 @@ public final class WatchedPods implements AutoCloseable {
                 name,
                 nodeWright ->
                     new GuardWatch(
-                        selector, watches.ofSelector(selector, () -> alarm.wake(nodeWright)))));
+                        selector, watches.ofSelector(selector, () -> alarm.enqueue(nodeWright)))));
     wanted
         .keySet()
         .removeIf(name -> nodeWrights.stream().noneMatch(each -> each.name().equals(name)));
@@ -156,7 +162,7 @@ public final class WatchedPods implements AutoCloseable {
     PodWatch old = byNode.get(node);
     if (!all && old != null) {
       old.close();
-      byNode.put(node, watches.ofNode(node, alarm::wakeAll));
+      byNode.put(node, watches.ofNode(node, alarm::enqueueAll));
     }
     return all;
   }

@@ -5,12 +5,15 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Toleration;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// `spec` of a NodeWright as stored; we never write it. Every field may be absent.
 @Stored
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)
 public record NodeWrightSpec(
     @JsonPropertyDescription("Selects the nodes to manage. An empty selector matches every node.")
         @Nullable LabelSelector nodeSelectors,
@@ -65,4 +68,8 @@ public record NodeWrightSpec(
         @Default("false")
         @Nullable Boolean runtimeRequiredCordonAfter,
     @JsonPropertyDescription("Packages to install, keyed by name.")
-        @Nullable Map<String, PackageDefinition> packages) {}
+        @Nullable Map<String, PackageDefinition> packages) {
+  public NodeWrightSpecBuilder toBuilder() {
+    return NodeWrightSpecBuilder.builder(this);
+  }
+}

@@ -4,12 +4,15 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// `status` of a NodeWright, written as a whole.
 @Stored
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)
 public record NodeWrightStatus(
     @JsonPropertyDescription("Overall status of the rollout.") @Nullable String status,
     @JsonPropertyDescription("Last generation that completed. Omitted once a later one stalls.")
@@ -36,4 +39,46 @@ public record NodeWrightStatus(
     @JsonPropertyDescription("Changed configMap keys that are still rolling out, by package.")
         @Nullable Map<String, List<String>> configUpdates,
     @JsonPropertyDescription("Progress of each compartment.")
-        @Nullable Map<String, CompartmentStatus> compartmentStatuses) {}
+        @Nullable Map<String, CompartmentStatus> compartmentStatuses,
+    @JsonPropertyDescription(
+            "Why nodes are held: one entry for each reason that is not routine, most severe first.")
+        @Nullable List<WaitStatus> waits) {
+
+  /// A status without `waits`.
+  public NodeWrightStatus(
+      @Nullable String status,
+      @Nullable Long observedGeneration,
+      @Nullable Map<String, String> nodeStatus,
+      @Nullable Map<String, Map<String, PackageStatus>> nodeState,
+      @Nullable Integer nodesInProgress,
+      @Nullable String completeNodes,
+      @Nullable String packageList,
+      @Nullable List<Condition> conditions,
+      @Nullable Map<String, String> nodePriority,
+      @Nullable Integer nodeOrderOffset,
+      @Nullable Map<String, Integer> nodeOrder,
+      @Nullable Map<String, String> nodeBootIds,
+      @Nullable Map<String, List<String>> configUpdates,
+      @Nullable Map<String, CompartmentStatus> compartmentStatuses) {
+    this(
+        status,
+        observedGeneration,
+        nodeStatus,
+        nodeState,
+        nodesInProgress,
+        completeNodes,
+        packageList,
+        conditions,
+        nodePriority,
+        nodeOrderOffset,
+        nodeOrder,
+        nodeBootIds,
+        configUpdates,
+        compartmentStatuses,
+        null);
+  }
+
+  public NodeWrightStatusBuilder toBuilder() {
+    return NodeWrightStatusBuilder.builder(this);
+  }
+}

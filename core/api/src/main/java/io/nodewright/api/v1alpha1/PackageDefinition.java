@@ -5,12 +5,15 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A package of `spec.packages` as stored; its key in the map is its name.
 @Stored
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)
 public record PackageDefinition(
     @JsonPropertyDescription("Do not set. A package is named by its key in spec.packages.")
         @Size(max = 43)
@@ -58,4 +61,8 @@ public record PackageDefinition(
                 + " disables it. Defaults to the operator's JOB_STAGE_TIMEOUT.")
         @Nullable String stageTimeout,
     @JsonPropertyDescription("Controls removal of the package from hosts.")
-        @Nullable UninstallSettings uninstall) {}
+        @Nullable UninstallSettings uninstall) {
+  public PackageDefinitionBuilder toBuilder() {
+    return PackageDefinitionBuilder.builder(this);
+  }
+}

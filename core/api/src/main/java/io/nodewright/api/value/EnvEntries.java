@@ -28,13 +28,13 @@ public final class EnvEntries {
 
   private static EnvEntry read(EnvVar stored) {
     Map<String, Object> entry = JSON.convertValue(stored, MEMBERS);
-    if (Absent.text(stored.getValue()).isEmpty()) {
+    if (NullDefaults.text(stored.getValue()).isEmpty()) {
       entry.remove("value");
     }
     if (entry.get("valueFrom") instanceof Map<?, ?> source) {
       source.forEach((kind, reference) -> fillIn(String.valueOf(kind), reference));
     }
-    return new EnvEntry(Absent.text(stored.getName()), JSON.writeValueAsString(entry));
+    return new EnvEntry(NullDefaults.text(stored.getName()), JSON.writeValueAsString(entry));
   }
 
   /// Adds what the API server adds when a Pod template is stored.

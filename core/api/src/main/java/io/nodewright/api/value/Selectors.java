@@ -24,17 +24,19 @@ public final class Selectors {
       return Optional.of(LabelSelector.EVERYTHING);
     }
     List<Requirement> expressions = new ArrayList<>();
-    for (LabelSelectorRequirement each : Absent.list(stored.getMatchExpressions())) {
+    for (LabelSelectorRequirement each : NullDefaults.list(stored.getMatchExpressions())) {
       Optional<Operator> operator = operator(each.getOperator());
       if (operator.isEmpty()) {
         return Optional.empty();
       }
       expressions.add(
           new Requirement(
-              Absent.text(each.getKey()), operator.get(), Absent.list(each.getValues())));
+              NullDefaults.text(each.getKey()),
+              operator.get(),
+              NullDefaults.list(each.getValues())));
     }
     return Optional.of(
-        new LabelSelector(new TreeMap<>(Absent.map(stored.getMatchLabels())), expressions));
+        new LabelSelector(new TreeMap<>(NullDefaults.map(stored.getMatchLabels())), expressions));
   }
 
   /// The selector as the API has it.
@@ -61,7 +63,7 @@ public final class Selectors {
   }
 
   private static Optional<Operator> operator(@Nullable String word) {
-    return switch (Absent.text(word)) {
+    return switch (NullDefaults.text(word)) {
       case "In" -> Optional.of(Operator.IN);
       case "NotIn" -> Optional.of(Operator.NOT_IN);
       case "Exists" -> Optional.of(Operator.EXISTS);

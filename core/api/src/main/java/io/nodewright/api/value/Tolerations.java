@@ -12,18 +12,18 @@ public final class Tolerations {
   public static Toleration read(io.fabric8.kubernetes.api.model.Toleration stored) {
     Long seconds = stored.getTolerationSeconds();
     return new Toleration(
-        Absent.text(stored.getKey()),
-        Absent.text(stored.getOperator()),
-        Absent.text(stored.getValue()),
-        Absent.text(stored.getEffect()),
+        NullDefaults.text(stored.getKey()),
+        NullDefaults.text(stored.getOperator()),
+        NullDefaults.text(stored.getValue()),
+        NullDefaults.text(stored.getEffect()),
         seconds == null ? Toleration.FOR_EVER : Math.max(0, seconds));
   }
 
   /// Reads a taint.
   public static Taint read(io.fabric8.kubernetes.api.model.Taint stored) {
     return new Taint(
-        Absent.text(stored.getKey()),
-        Absent.text(stored.getValue()),
-        Absent.text(stored.getEffect()));
+        NullDefaults.text(stored.getKey()),
+        NullDefaults.text(stored.getValue()),
+        NullDefaults.text(stored.getEffect()));
   }
 }

@@ -100,8 +100,7 @@ class NodeWrightRulesTest {
             "",
             "foo|1.0.0",
             "V23 spec.packages.foo " + NOT_GONE),
-        arguments(
-            "it may go once its entry is gone", at("1.0.0", APPLIED), "", "bar|1.0.0", ""),
+        arguments("it may go once its entry is gone", at("1.0.0", APPLIED), "", "bar|1.0.0", ""),
         arguments(
             "nor while a node has another version",
             at("2.0.0", ENABLED),

@@ -33,14 +33,14 @@ final class SpecRows {
     rows.accepted("V1", "interruptionBudget: {}");
     for (String budget : new String[] {"count: 1", "percent: 5"}) {
       rows.refused(
-          "R23",
+          "V2",
           "deploymentPolicy: there, interruptionBudget: {%s}".formatted(budget),
           EXCLUSIVE,
           "spec.deploymentPolicy");
     }
-    rows.accepted("R23", "deploymentPolicy: there, interruptionBudget: {}");
-    rows.accepted("R23", "deploymentPolicy: there");
-    rows.accepted("R23", "deploymentPolicy: '', interruptionBudget: {count: 1}");
+    rows.accepted("V2", "deploymentPolicy: there, interruptionBudget: {}");
+    rows.accepted("V2", "deploymentPolicy: there");
+    rows.accepted("V2", "deploymentPolicy: '', interruptionBudget: {count: 1}");
   }
 
   private static void durations(AdmissionRows rows) {

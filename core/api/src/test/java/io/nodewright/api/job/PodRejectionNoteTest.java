@@ -34,7 +34,7 @@ class PodRejectionNoteTest {
 
     String patch =
         JobPatches.note(
-            new Action.NoteOnJob(job, new PodRejection(Instant.EPOCH, "").addTo(job.told())),
+            new Action.NoteOnJob(job, new PodRejection(Instant.EPOCH, "").addTo(job.notes())),
             List.of(
                 event(
                     "10:05:00",

@@ -79,8 +79,7 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName(
-      "an owner of kind Node makes a mirror; one that controls nothing no controller")
+  @DisplayName("an owner of kind Node makes a mirror; one that controls nothing no controller")
   void owners() {
     assertTrue(VIEWS.of(pod("Node", true).build()).orElseThrow().mirror());
     assertEquals(

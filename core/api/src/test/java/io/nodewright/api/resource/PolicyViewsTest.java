@@ -74,6 +74,8 @@ class PolicyViewsTest {
         "{exponential: {}}|Exponential[initialBatch=1, growthFactor=2, thresholds=%s]",
         "null|None[]",
         "{}|Fixed[initialBatch=1, thresholds=%s]",
+        "{linear: {initialBatch: 5, delta: 0}}|Fixed[initialBatch=1, thresholds=%s]",
+        "{fixed: {initialBatch: 5, batchThreshold: 250}}|Fixed[initialBatch=1, thresholds=%s]",
         "{fixed: {}, linear: {delta: 9}}|Fixed[initialBatch=1, thresholds=%s]"
       })
   void parametersHaveTheirDefaults(String strategy, String expected) {
@@ -91,6 +93,8 @@ class PolicyViewsTest {
       value = {
         "metadata: {}",
         "spec: {}",
+        "spec: {default: {budget: {percent: 250}}}",
+        "spec: {default: {budget: {count: -1}}}",
         "spec: {default: {}}",
         "spec: {default: {budget: {}}}",
         "spec: {default: {budget: {percent: 50, count: 9}}}"

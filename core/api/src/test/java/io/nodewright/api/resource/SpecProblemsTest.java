@@ -87,6 +87,16 @@ class SpecProblemsTest {
   }
 
   @Test
+  void aBudgetOutOfRangeIsAProblem() {
+    assertEquals(
+        List.of("spec.interruptionBudget: percent must be from 0 to 100, got 250"),
+        problems("interruptionBudget: {percent: 250}"));
+    assertEquals(
+        List.of("spec.interruptionBudget: count must be at least 0, got -1"),
+        problems("interruptionBudget: {count: -1}"));
+  }
+
+  @Test
   void missingDependenciesAndCyclesAreNoProblemsHere() {
     assertEquals(
         List.of(),

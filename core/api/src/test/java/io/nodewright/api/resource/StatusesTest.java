@@ -46,22 +46,9 @@ class StatusesTest {
   }
 
   private static PublishedStatus pickedAt(String time) {
-    return new PublishedStatus(
-        STATUS.status(),
-        STATUS.present(),
-        STATUS.observedGeneration(),
-        STATUS.nodeStatus(),
-        STATUS.nodeState(),
-        STATUS.nodesInProgress(),
-        STATUS.completeNodes(),
-        STATUS.packageList(),
-        STATUS.conditions(),
-        new TreeMap<>(Map.of("node-b", Instant.parse(time))),
-        STATUS.nodeOrderOffset(),
-        STATUS.nodeOrder(),
-        STATUS.nodeBootIds(),
-        STATUS.configUpdates(),
-        STATUS.compartments());
+    return STATUS.toBuilder()
+        .nodePriority(new TreeMap<>(Map.of("node-b", Instant.parse(time))))
+        .build();
   }
 
   @Test

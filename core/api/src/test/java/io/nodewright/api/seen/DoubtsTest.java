@@ -34,7 +34,8 @@ class DoubtsTest {
         new Attempt("pod", "uid", Instant.EPOCH, phase, false, false, "", "", List.of());
     JobKey key = new JobKey("nw", new PackageRef("p", "1.0.0"), Stage.APPLY, "n1");
 
-    assertEquals(mayVanish, Doubts.mayVanish(new OwnedAttempt("job", key, true, attempt)));
+    assertEquals(
+        mayVanish, LiveReadRequests.mayVanish(new OwnedAttempt("job", key, true, attempt)));
   }
 
   @ParameterizedTest(name = "V-taint finalizer {0}, being deleted {1}: {2}")
@@ -56,6 +57,6 @@ class DoubtsTest {
                         deleting ? ", deletionTimestamp: 2026-01-02T00:00:00Z" : ""),
                 NodeWright.class);
 
-    assertEquals(mayVanish, Doubts.mayVanish(NodeWrightViews.of(stored)));
+    assertEquals(mayVanish, LiveReadRequests.mayVanish(NodeWrightViews.of(stored)));
   }
 }

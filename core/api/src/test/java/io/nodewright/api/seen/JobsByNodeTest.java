@@ -29,16 +29,16 @@ class JobsByNodeTest {
 
   private final List<String> woken = new ArrayList<>();
   private final JobsByNode jobs = new JobsByNode();
-  private final WakeRules wake =
-      new WakeRules(
-          new Alarm() {
+  private final EnqueueRules wake =
+      new EnqueueRules(
+          new Enqueuer() {
             @Override
-            public void wake(String nodeWright) {
+            public void enqueue(String nodeWright) {
               woken.add(nodeWright);
             }
 
             @Override
-            public void wakeAll() {
+            public void enqueueAll() {
               woken.add("all");
             }
           },
@@ -67,7 +67,7 @@ class JobsByNodeTest {
     assertEquals(KEY, seen.key());
     assertEquals("pod", seen.name());
     assertTrue(seen.phase() instanceof JobPhase.Lost);
-    assertTrue(seen.unfinished() && seen.deleting() && seen.atWork());
+    assertTrue(seen.unfinished() && seen.deleting() && seen.active());
   }
 
   @Test

@@ -38,12 +38,12 @@ class WatchedPodsTest {
               throw new AssertionError("nobody protects pods here");
             }
           },
-          new Alarm() {
+          new Enqueuer() {
             @Override
-            public void wake(String nodeWright) {}
+            public void enqueue(String nodeWright) {}
 
             @Override
-            public void wakeAll() {}
+            public void enqueueAll() {}
           },
           () -> Instant.EPOCH);
 

@@ -1,6 +1,6 @@
 package io.nodewright.controller.action;
 
-import io.nodewright.api.seen.Alarm;
+import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.Decision;
@@ -35,7 +35,7 @@ public final class ActionRunner {
   private final Performer performer;
   private final RequestGate gate;
   private final Scheduler scheduler;
-  private final Alarm queue;
+  private final Enqueuer queue;
   private final Consumer<RuntimeException> internalErrors;
   private final Map<Target, String> running = new HashMap<>();
   private final Map<Target, Integer> failures = new HashMap<>();
@@ -49,7 +49,7 @@ public final class ActionRunner {
   public ActionRunner(
       Performer performer,
       Scheduler scheduler,
-      Alarm queue,
+      Enqueuer queue,
       Consumer<RuntimeException> internalErrors) {
     this.performer = performer;
     this.gate = RequestGate.standard(scheduler);
@@ -63,7 +63,8 @@ public final class ActionRunner {
   public void startNodes(Decision decision) {
     String nodeWright = decision.nodeWright();
     for (NodeActions sequence : decision.nodes()) {
-      Priority.Level level = sequence.atWork() ? Priority.Level.IN_PROGRESS : Priority.Level.NEW;
+      Priority.Level level =
+          sequence.inProgress() ? Priority.Level.IN_PROGRESS : Priority.Level.NEW;
       start(new Target.OfNode(sequence.node()), nodeWright, level, sequence.actions());
     }
   }
@@ -243,9 +244,9 @@ public final class ActionRunner {
       return;
     }
     if (wake) {
-      queue.wakeAll(); // others may have left the node alone while it was busy
+      queue.enqueueAll(); // others may have left the node alone while it was busy
     } else if (reconcileWaits) {
-      queue.wake(nodeWright);
+      queue.enqueue(nodeWright);
     }
   }
 

@@ -9,7 +9,7 @@ import io.nodewright.api.job.ConfigMapPatches;
 import io.nodewright.api.job.JobSettings;
 import io.nodewright.api.job.OurConfigMaps;
 import io.nodewright.api.job.Owner;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
@@ -146,7 +146,7 @@ final class ConfigMapWrites {
 
   /// Adopts an ownerless ConfigMap, but only if it has our label.
   private Outcome adopt(Owner owner, ConfigMap found, JobKey claim, String object) {
-    String label = Absent.map(found.getMetadata().getLabels()).get(Keys.NAME);
+    String label = NullDefaults.map(found.getMetadata().getLabels()).get(Keys.NAME);
     if (!owner.name().equals(label)) {
       return taken(claim, object);
     }

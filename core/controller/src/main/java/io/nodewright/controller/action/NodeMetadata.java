@@ -11,7 +11,7 @@ import io.nodewright.api.job.JobSettings;
 import io.nodewright.api.job.OurConfigMaps;
 import io.nodewright.api.job.Owner;
 import io.nodewright.api.node.SeenRecords;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
@@ -120,7 +120,7 @@ final class NodeMetadata {
     // If it has just been deleted, the conflict is retried with back-off.
     ConfigMap found =
         api.get(Ref.configMap(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
-    String label = Absent.map(found.getMetadata().getLabels()).get(Keys.NODE_METADATA);
+    String label = NullDefaults.map(found.getMetadata().getLabels()).get(Keys.NODE_METADATA);
     Owner.Claim claim = new Owner(nodeWright.name(), nodeWright.uid()).claimOn(found);
     boolean adopted = claim == Owner.Claim.NOBODYS && nodeWright.name().equals(label);
     if (claim == Owner.Claim.OURS || adopted) {

@@ -3,7 +3,7 @@ package io.nodewright.controller.action;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.resource.NodeWrightPatches;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
@@ -50,7 +50,7 @@ final class NodeWrightWrites {
   /// precondition catches concurrent changes.
   private List<String> storedFinalizers(NodeWrightView seen) {
     return api.get(Ref.nodeWright(seen.name()))
-        .map(live -> Absent.list(live.getMetadata().getFinalizers()))
+        .map(live -> NullDefaults.list(live.getMetadata().getFinalizers()))
         .orElse(List.of());
   }
 
@@ -58,7 +58,7 @@ final class NodeWrightWrites {
     NodeWright answered = api.patch(Ref.nodeWright(seen.name()), PatchType.JSON_MERGE, body);
     boolean lastFinalizer =
         answered.getMetadata().getDeletionTimestamp() != null
-            && Absent.list(answered.getMetadata().getFinalizers()).isEmpty();
+            && NullDefaults.list(answered.getMetadata().getFinalizers()).isEmpty();
     if (lastFinalizer) {
       caches.nodeWrights().answeredGone(seen.name(), seen.uid());
     } else {

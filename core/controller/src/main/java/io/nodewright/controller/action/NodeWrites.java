@@ -15,6 +15,7 @@ import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.status.Texts;
 import java.time.InstantSource;
@@ -76,13 +77,10 @@ final class NodeWrites {
       Failure failure = Failure.of(e);
       if (failure.kind() == Failure.Kind.REFUSED) {
         events.record(
-            new Action.Event(
+            EventType.TAINT_FAILED.event(
                 new Action.Subject.OfNode(action.seen().name(), action.seen().uid()),
                 new Action.Subject.OfNodeWright(
                     action.nodeWright().name(), action.nodeWright().uid()),
-                true,
-                "AutoTaint",
-                "Taint",
                 "[%s] cannot apply taint %s: %s"
                     .formatted(
                         action.nodeWright().name(), action.taint().shown(), failure.message()),
@@ -119,7 +117,7 @@ final class NodeWrites {
     NodeView seen = decided.seen();
 
     NodeView view = views.of(now);
-    if (!view.standsAs(seen, nodeWright)) {
+    if (!view.unchangedSince(seen, nodeWright)) {
       throw new KubernetesClientException("the node was modified concurrently", 409, null);
     }
     return new Action.PatchNode(view, nodeWright, decided.edits());
@@ -155,7 +153,7 @@ final class NodeWrites {
   Outcome confirm(Action.ConfirmNode confirm) {
     NodeView seen = confirm.seen();
     return reread(seen)
-            .filter(live -> views.of(live).standsAs(seen, confirm.nodeWright()))
+            .filter(live -> views.of(live).unchangedSince(seen, confirm.nodeWright()))
             .isPresent()
         ? Outcome.UNCHANGED
         : new Outcome.Ended("the node was modified concurrently");

@@ -11,6 +11,7 @@ import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
@@ -114,12 +115,9 @@ final class PodWrites {
         .addKeyValue("error", message)
         .log("failed to evict {}", call.pod().shown());
     events.record(
-        new Action.Event(
+        EventType.EVICTION_FAILED.event(
             new Action.Subject.OfNode(call.node().name(), call.node().uid()),
             new Action.Subject.OfNodeWright(call.nodeWright().name(), call.nodeWright().uid()),
-            true,
-            "Drain",
-            "EvictionFailed",
             DrainTexts.evictionFailed(call.nodeWright().name(), call.pod(), message),
             clock.instant()));
     pods.failed(call.pod(), call.nodeWright().name(), message);

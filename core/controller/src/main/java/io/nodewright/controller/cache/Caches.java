@@ -12,12 +12,12 @@ import io.nodewright.api.job.JobViews;
 import io.nodewright.api.job.OwnedAttempt;
 import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.resource.PolicyViews;
-import io.nodewright.api.seen.Alarm;
-import io.nodewright.api.seen.Doubts;
+import io.nodewright.api.seen.EnqueueRules;
+import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.api.seen.JobsByNode;
+import io.nodewright.api.seen.LiveReadRequests;
 import io.nodewright.api.seen.Origin;
 import io.nodewright.api.seen.ViewChange;
-import io.nodewright.api.seen.WakeRules;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.controller.port.KubeApi;
@@ -53,8 +53,8 @@ public final class Caches {
 
   /// @param queue receives the NodeWrights that a watch event concerns
   /// @param missingObjects verifies that objects which left a watch are deleted
-  public Caches(Alarm queue, Doubts missingObjects) {
-    WakeRules wake = new WakeRules(queue, jobsByNode);
+  public Caches(Enqueuer queue, LiveReadRequests missingObjects) {
+    EnqueueRules wake = new EnqueueRules(queue, jobsByNode);
     NodeViews nodeViews = new NodeViews();
     nodes =
         new TrimmedCache<>(
@@ -70,12 +70,12 @@ public final class Caches {
             (_, origin) -> wake.anything(origin));
     jobs =
         new TrimmedCache<>(
-            kind(Job::new, JobViews::of, Caches::ofAll, Doubts::mayVanish),
+            kind(Job::new, JobViews::of, Caches::ofAll, LiveReadRequests::mayVanish),
             jobsByNode::jobChanged,
             verifying(wake::job, missingObjects::job));
     attempts =
         new TrimmedCache<>(
-            kind(Pod::new, AttemptViews::of, Caches::ofAll, Doubts::mayVanish),
+            kind(Pod::new, AttemptViews::of, Caches::ofAll, LiveReadRequests::mayVanish),
             jobsByNode::attemptChanged,
             verifying(wake::attempt, missingObjects::attempt));
     configMaps =

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.Keys;
-import io.nodewright.api.seen.Doubts;
 import io.nodewright.api.seen.LeftPods;
+import io.nodewright.api.seen.LiveReadRequests;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
@@ -45,7 +45,7 @@ public final class JobReads {
   ///
   /// @throws KubernetesClientException if the caller should retry
   public void gone(JobFacts seen) {
-    if (!Doubts.mayVanish(seen)) {
+    if (!LiveReadRequests.mayVanish(seen)) {
       LeftPods.unseen(left(seen), pod -> caches.get().attempts().view(pod).isPresent())
           .ifPresent(
               pod -> {

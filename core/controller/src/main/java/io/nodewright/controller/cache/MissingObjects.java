@@ -1,7 +1,7 @@
 package io.nodewright.controller.cache;
 
 import io.nodewright.api.job.OwnedAttempt;
-import io.nodewright.api.seen.Doubts;
+import io.nodewright.api.seen.LiveReadRequests;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -9,7 +9,7 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.function.Supplier;
 
 /// Verifies with a live read that an object which left its watch has been deleted.
-public final class MissingObjects implements Doubts {
+public final class MissingObjects implements LiveReadRequests {
 
   private final KubeApi api;
   private final String namespace;

@@ -1,7 +1,7 @@
 package io.nodewright.controller.cache;
 
 import io.nodewright.api.resource.NodeWrightViews;
-import io.nodewright.api.seen.Doubts;
+import io.nodewright.api.seen.LiveReadRequests;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.Optional;
@@ -27,6 +27,6 @@ final class NodeWrightKind implements ViewKind<NodeWright, NodeWrightView> {
 
   @Override
   public boolean mayVanish(NodeWrightView view) {
-    return Doubts.mayVanish(view);
+    return LiveReadRequests.mayVanish(view);
   }
 }

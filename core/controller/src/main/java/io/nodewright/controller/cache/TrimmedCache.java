@@ -3,8 +3,8 @@ package io.nodewright.controller.cache;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
-import io.nodewright.api.seen.Ends;
 import io.nodewright.api.seen.Origin;
+import io.nodewright.api.seen.Tombstones;
 import io.nodewright.api.seen.ViewChange;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
@@ -46,7 +46,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   private final Listener<V> listener;
   private final Queue<Runnable> notifications = new ConcurrentLinkedQueue<>();
   private final TreeMap<String, CacheEntry<V>> entries = new TreeMap<>();
-  private final Ends tombstones = new Ends();
+  private final Tombstones tombstones = new Tombstones();
 
   /// The views in `entries`, kept separately because a sorted map copies in linear time.
   private final SortedMap<String, V> live = new TreeMap<>();
@@ -142,7 +142,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   private void end(String name, CacheEntry<V> last) {
     entries.remove(name);
-    tombstones.ended(name, last.uid(), last.version(), last.confirmedGone());
+    tombstones.add(name, last.uid(), last.version(), last.confirmedGone());
   }
 
   // The informer's side.
@@ -249,7 +249,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     long version = number(meta.getResourceVersion());
     CacheEntry<V> before = entries.get(key);
     if (before == null
-        ? tombstones.outrank(key, meta.getUid(), version)
+        ? tombstones.supersede(key, meta.getUid(), version)
         : before.outranks(meta.getUid(), version)) {
       return;
     }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.node.JsonPatch;
 import io.nodewright.api.node.NodePatches;
-import io.nodewright.api.seen.Alarm;
+import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.HealthProbe;
@@ -43,7 +43,7 @@ public final class HealthMonitor {
   private final Scheduler scheduler;
   private final Caches caches;
   private final HealthProbe probe;
-  private final Alarm queue;
+  private final Enqueuer queue;
   private final Map<String, String> queryFailures = new ConcurrentSkipListMap<>();
 
   /// By node, then by policy.
@@ -54,7 +54,7 @@ public final class HealthMonitor {
 
   /// @param queue is woken if a live read was ahead of the watch
   public HealthMonitor(
-      KubeApi api, Scheduler scheduler, Caches caches, HealthProbe probe, Alarm queue) {
+      KubeApi api, Scheduler scheduler, Caches caches, HealthProbe probe, Enqueuer queue) {
     this.queue = queue;
     this.api = api;
     this.scheduler = scheduler;
@@ -117,7 +117,7 @@ public final class HealthMonitor {
     JsonPatch patch = NodePatches.unverified(seen, policies);
     try {
       caches.nodes().answered(api.patch(node, PatchType.JSON, patch.json()));
-      queue.wakeAll();
+      queue.enqueueAll();
       return true;
     } catch (KubernetesClientException e) {
 
@@ -156,7 +156,7 @@ public final class HealthMonitor {
     String uid = cached.map(NodeView::uid).orElse("");
     Optional<Node> live = caches.nodes().refresh(api, Ref.node(name), uid);
     if (!cached.equals(caches.nodes().view(name))) {
-      queue.wakeAll();
+      queue.enqueueAll();
     }
     Map<String, String> failures = new TreeMap<>();
     for (MaintenancePolicyView policy : policies) {

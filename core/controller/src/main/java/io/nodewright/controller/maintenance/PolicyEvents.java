@@ -1,6 +1,7 @@
 package io.nodewright.controller.maintenance;
 
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
@@ -9,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The events that go with a change of a MaintenancePolicy's status.
 final class PolicyEvents {
@@ -27,8 +29,9 @@ final class PolicyEvents {
       MaintenancePolicyView before, MaintenancePolicyView after, Instant now) {
     PolicyEvents all = new PolicyEvents(before, after, now);
     all.override();
-    all.turnedFalse(MaintenanceStatus.MATCHED);
-    all.turnedFalse(MaintenanceStatus.CHECKS_PASS);
+    all.gainedReason(MaintenanceStatus.MATCHED, EventType.NO_NODES_SELECTED);
+    all.gainedReason(MaintenanceStatus.MATCHED, EventType.TOPOLOGY_KEY_MISSING);
+    all.gainedReason(MaintenanceStatus.CHECKS_PASS, EventType.FAILED_ON_ALL_NODES);
     after.status().slots().forEach(all::missing);
     return all.events;
   }
@@ -37,9 +40,7 @@ final class PolicyEvents {
     Optional<String> override = override(after);
     if (!override.equals(override(before))) {
       add(
-          override.isPresent(),
-          override.isPresent() ? "OverrideActive" : "OverrideEnded",
-          "Override",
+          override.isPresent() ? EventType.OVERRIDE_ACTIVE : EventType.OVERRIDE_ENDED,
           override.orElse("the policy applies in full again"));
     }
   }
@@ -48,13 +49,16 @@ final class PolicyEvents {
     return policy.status().condition(MaintenanceStatus.OVERRIDDEN).map(Condition::message);
   }
 
-  private void turnedFalse(String type) {
-    Optional<String> earlier = before.status().condition(type).map(Condition::reason);
-    after
-        .status()
-        .condition(type)
-        .filter(each -> !each.holds() && !earlier.equals(Optional.of(each.reason())))
-        .ifPresent(each -> add(true, each.reason(), "Validate", each.message()));
+  /// Emits the event if the condition has just taken on its reason.
+  private void gainedReason(String condition, EventType type) {
+    Predicate<Condition> matches = each -> each.reason().equals(type.reason());
+    if (before.status().condition(condition).filter(matches).isEmpty()) {
+      after
+          .status()
+          .condition(condition)
+          .filter(matches)
+          .ifPresent(each -> add(type, each.message()));
+    }
   }
 
   private void missing(String node, MaintenanceSlot slot) {
@@ -63,22 +67,17 @@ final class PolicyEvents {
         && earlier != null
         && earlier.phase() != slot.phase()) {
       add(
-          true,
-          "NodeMissing",
-          "Allocate",
+          EventType.NODE_MISSING,
           "node %s was deleted during the work of NodeWright %s; it keeps its slot in case it registers again"
               .formatted(node, slot.nodeWright()));
     }
   }
 
-  private void add(boolean warning, String reason, String action, String note) {
+  private void add(EventType type, String note) {
     events.add(
-        new Action.Event(
+        type.event(
             new Action.Subject.OfMaintenancePolicy(after.name(), after.uid()),
             new Action.Subject.Nobody(),
-            warning,
-            reason,
-            action,
             note,
             now));
   }

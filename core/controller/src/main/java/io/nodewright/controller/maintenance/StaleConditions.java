@@ -2,7 +2,7 @@ package io.nodewright.controller.maintenance;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.maintenance.Verification;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class StaleConditions {
     if (!reboot.completed() || node.getStatus() == null) {
       return Optional.empty();
     }
-    return Absent.list(node.getStatus().getConditions()).stream()
+    return NullDefaults.list(node.getStatus().getConditions()).stream()
         .filter(each -> names(expression, each) && !NEVER_REPEATED.equals(each.getType()))
         .filter(
             each ->

@@ -3,6 +3,7 @@ package io.nodewright.controller.publish;
 import io.nodewright.api.Keys;
 import io.nodewright.engine.OrphanedCordon;
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
@@ -44,12 +45,9 @@ public final class OrphanEvents {
       there.add(once);
       if (told.add(once)) {
         events.accept(
-            new Action.Event(
+            EventType.ORPHANED_CORDON.event(
                 new Action.Subject.OfNode(orphan.node().name(), orphan.node().uid()),
                 new Action.Subject.Nobody(),
-                true,
-                "Cordon",
-                "OrphanedCordon",
                 DrainTexts.orphaned(key),
                 clock.instant()));
       }

@@ -1,8 +1,8 @@
 package io.nodewright.controller.publish;
 
 import io.nodewright.controller.cache.Caches;
-import io.nodewright.engine.action.Action.Event;
 import io.nodewright.engine.action.Action.Subject;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.snapshot.Refusal;
 import java.util.function.Consumer;
 
@@ -42,28 +42,16 @@ public final class RefusalEvents implements Consumer<Refusal> {
     if (regarding instanceof Subject.Nobody) {
       return;
     }
-    events.record(
+    EventType type =
         switch (refusal.kind()) {
-          case NAME_TAKEN -> event(refusal, regarding, related, "NameConflict", "NameConflict");
+          case NAME_TAKEN -> EventType.NAME_CONFLICT;
           case REJECTED ->
-              event(
-                  refusal,
-                  regarding,
-                  related,
-                  "Apply",
-                  refusal.object().startsWith("ConfigMap") ? "ConfigMapRejected" : "JobRejected");
-        });
-  }
-
-  private static Event event(
-      Refusal refusal, Subject regarding, Subject related, String reason, String action) {
-    return new Event(
-        regarding,
-        related,
-        true,
-        reason,
-        action,
-        refusal.object() + ": " + refusal.message(),
-        refusal.since());
+              refusal.object().startsWith("ConfigMap")
+                  ? EventType.CONFIG_MAP_REJECTED
+                  : EventType.JOB_REJECTED;
+        };
+    events.record(
+        type.event(
+            regarding, related, refusal.object() + ": " + refusal.message(), refusal.since()));
   }
 }

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.resource.NodeWrightPatches;
 import io.nodewright.api.resource.Statuses;
-import io.nodewright.api.seen.Alarm;
+import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.FenceClosed;
@@ -44,7 +44,7 @@ public final class StatusWriter {
   private static final Logger LOG = LoggerFactory.getLogger(StatusWriter.class);
 
   private final Store store;
-  private final Alarm queue;
+  private final Enqueuer queue;
   private final Scheduler scheduler;
 
   private final Map<String, Held> held = new HashMap<>();
@@ -58,11 +58,11 @@ public final class StatusWriter {
   private final Set<String> awaited = new HashSet<>();
 
   /// @param queue receives a NodeWright when its deferred write ends
-  public StatusWriter(KubeApi api, Scheduler scheduler, Caches caches, Alarm queue) {
+  public StatusWriter(KubeApi api, Scheduler scheduler, Caches caches, Enqueuer queue) {
     this(new ClusterStore(api, caches), queue, scheduler);
   }
 
-  StatusWriter(Store store, Alarm queue, Scheduler scheduler) {
+  StatusWriter(Store store, Enqueuer queue, Scheduler scheduler) {
     this.store = store;
     this.queue = queue;
     this.scheduler = scheduler;
@@ -186,7 +186,7 @@ public final class StatusWriter {
       reconcileWaits = awaited.remove(nodeWright);
     }
     if (changed || reconcileWaits) {
-      queue.wake(nodeWright);
+      queue.enqueue(nodeWright);
     }
   }
 

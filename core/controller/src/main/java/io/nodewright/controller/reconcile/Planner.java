@@ -1,7 +1,7 @@
 package io.nodewright.controller.reconcile;
 
 import io.nodewright.engine.Decision;
-import io.nodewright.engine.PlanMemory;
+import io.nodewright.engine.DecisionCache;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import java.time.Instant;
 
@@ -10,5 +10,5 @@ import java.time.Instant;
 public interface Planner {
   /// Decides what to do about one NodeWright.
   Decision decide(
-      FleetSnapshot snapshot, String nodeWright, Instant now, PlanMemory memory, int maxStarts);
+      FleetSnapshot snapshot, String nodeWright, Instant now, DecisionCache memory, int maxStarts);
 }

@@ -10,7 +10,7 @@ import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.controller.publish.OrphanEvents;
 import io.nodewright.controller.publish.StatusWriter;
 import io.nodewright.engine.Decision;
-import io.nodewright.engine.PlanMemory;
+import io.nodewright.engine.DecisionCache;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.status.PublishedStatus;
@@ -37,7 +37,7 @@ public final class Reconciler {
   private final ReentrantLock oneAtATime = new ReentrantLock();
   private final Planner planner;
   private final Backlog backlog;
-  private PlanMemory memory = new PlanMemory();
+  private DecisionCache memory = new DecisionCache();
   private final Caches caches;
   private final SnapshotReader reader;
   private final ActionRunner runner;
@@ -134,8 +134,8 @@ public final class Reconciler {
       if (reporting && actsOnDroppedMember(decision)) {
         return FIRST_RETRY;
       }
-      decision.logs().forEach(line -> LOG.atInfo().addKeyValue("nodewright", nodeWright).log(line));
-      told.put(nodeWright, decision.told());
+
+      told.put(nodeWright, decision.emittedEvents());
       pods.want(nodeWright, decision.podsWanted());
       orphans.scan(seen);
       runner.startNodes(decision);
@@ -149,7 +149,7 @@ public final class Reconciler {
       hooks.decided(seen, decision);
       slotRequests.accept(decision);
       bugs.remove(nodeWright);
-      Duration pause = Duration.between(now, decision.lookAgainAt());
+      Duration pause = Duration.between(now, decision.requeueAt());
       return pause.compareTo(ReconcilePace.SHORTEST) < 0 ? ReconcilePace.SHORTEST : pause;
     } catch (RuntimeException bug) {
       return afterBug(nodeWright, bug);
@@ -185,7 +185,7 @@ public final class Reconciler {
   /// Logs an internal error once and backs off. Other NodeWrights are unaffected.
   private Duration afterBug(String nodeWright, RuntimeException bug) {
     int times = bugs.merge(nodeWright, 1, Integer::sum);
-    memory = new PlanMemory(); // the failed reconcile may have corrupted it
+    memory = new DecisionCache(); // the failed reconcile may have corrupted it
     (times == 1 ? LOG.atError() : LOG.atDebug())
         .addKeyValue("nodewright", nodeWright)
         .setCause(bug)

@@ -1,6 +1,6 @@
 package io.nodewright.controller.reconcile;
 
-import io.nodewright.api.seen.Alarm;
+import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.controller.port.Scheduler;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /// Batches reconcile requests into rounds, paced by [ReconcilePace]. A request is never lost: it
 /// belongs to a round that starts after it. Holds no lock, so any thread can call it safely.
-public final class WorkQueue implements Alarm {
+public final class WorkQueue implements Enqueuer {
 
   private final ReconcilePace pace;
   private final Scheduler scheduler;
@@ -62,13 +62,13 @@ public final class WorkQueue implements Alarm {
   }
 
   @Override
-  public void wake(String nodeWright) {
+  public void enqueue(String nodeWright) {
     waiting.add(nodeWright);
     schedule();
   }
 
   @Override
-  public void wakeAll() {
+  public void enqueueAll() {
     allWaiting.set(true);
     schedule();
   }

@@ -7,7 +7,7 @@ import static io.nodewright.controller.action.TestActions.anOwnDecision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.api.seen.Alarm;
+import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.controller.TestSchedulers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,14 +32,14 @@ class ActionRunnerTest {
       new ActionRunner(
           cluster,
           TestSchedulers.recordingSleeps(pauses),
-          new Alarm() {
+          new Enqueuer() {
             @Override
-            public void wake(String nodeWright) {
+            public void enqueue(String nodeWright) {
               woken.add(nodeWright);
             }
 
             @Override
-            public void wakeAll() {
+            public void enqueueAll() {
               woken.add("all");
             }
           },

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodListBuilder;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.nodewright.api.pod.PodViews;
-import io.nodewright.api.seen.Alarm;
+import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.api.seen.PodWatch;
 import io.nodewright.api.seen.PodWatches;
 import io.nodewright.api.seen.WatchedPods;
@@ -197,11 +197,11 @@ class PodWritesTest {
     }
   }
 
-  private static final class NobodySleeps implements Alarm {
+  private static final class NobodySleeps implements Enqueuer {
     @Override
-    public void wake(String nodeWright) {}
+    public void enqueue(String nodeWright) {}
 
     @Override
-    public void wakeAll() {}
+    public void enqueueAll() {}
   }
 }

@@ -1,8 +1,8 @@
 package io.nodewright.controller.cache;
 
 import io.nodewright.api.job.OwnedAttempt;
-import io.nodewright.api.seen.Alarm;
-import io.nodewright.api.seen.Doubts;
+import io.nodewright.api.seen.Enqueuer;
+import io.nodewright.api.seen.LiveReadRequests;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.snapshot.NodeWrightView;
 
@@ -16,15 +16,15 @@ public final class TestCaches {
     return new Caches(new NobodySleeps(), new NothingLost());
   }
 
-  private static final class NobodySleeps implements Alarm {
+  private static final class NobodySleeps implements Enqueuer {
     @Override
-    public void wake(String nodeWright) {}
+    public void enqueue(String nodeWright) {}
 
     @Override
-    public void wakeAll() {}
+    public void enqueueAll() {}
   }
 
-  private static final class NothingLost implements Doubts {
+  private static final class NothingLost implements LiveReadRequests {
     @Override
     public void nodeWright(NodeWrightView lost) {}
 

@@ -9,7 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.resource.NodeWrightViews;
-import io.nodewright.api.seen.Alarm;
+import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.controller.TestSchedulers;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -269,14 +269,14 @@ class StatusWriterTest {
     }
   }
 
-  private final class Woken implements Alarm {
+  private final class Woken implements Enqueuer {
     @Override
-    public void wake(String nodeWright) {
+    public void enqueue(String nodeWright) {
       woken.add(nodeWright);
     }
 
     @Override
-    public void wakeAll() {
+    public void enqueueAll() {
       woken.add("all");
     }
   }

@@ -33,7 +33,7 @@ class WorkQueueTest {
 
   @Test
   void aSingleAlarmIsHandledAtOnce() {
-    queue.wake("a");
+    queue.enqueue("a");
 
     assertEquals(Duration.ZERO, runNext());
     assertEquals(List.of("a"), reconciled);
@@ -41,9 +41,9 @@ class WorkQueueTest {
 
   @Test
   void alarmsThatComeTogetherAreOneRound() {
-    queue.wake("a");
-    queue.wake("a");
-    queue.wakeAll();
+    queue.enqueue("a");
+    queue.enqueue("a");
+    queue.enqueueAll();
 
     runNext();
 
@@ -53,10 +53,10 @@ class WorkQueueTest {
 
   @Test
   void denseAlarmsWaitTwentyMillisecondsAtLeast() {
-    queue.wake("a");
+    queue.enqueue("a");
     runNext();
     pace.reconcileTook(Duration.ofMillis(1));
-    queue.wake("a");
+    queue.enqueue("a");
 
     assertEquals(Duration.ofMillis(20), runNext());
     assertEquals(List.of("a", "a"), reconciled);
@@ -64,31 +64,31 @@ class WorkQueueTest {
 
   @Test
   void aRoundThatTookLongIsFollowedAfterTenTimesAsLong() {
-    queue.wake("a");
+    queue.enqueue("a");
     runNext();
     pace.reconcileTook(Duration.ofMillis(30));
     pace.reconcileTook(Duration.ofMillis(10));
     now += Duration.ofMillis(50).toNanos();
-    queue.wake("a");
+    queue.enqueue("a");
 
     assertEquals(Duration.ofMillis(350), runNext());
   }
 
   @Test
   void noPauseIsLongerThanTwoSeconds() {
-    queue.wake("a");
+    queue.enqueue("a");
     runNext();
     pace.reconcileTook(Duration.ofSeconds(9));
-    queue.wake("a");
+    queue.enqueue("a");
 
     assertEquals(Duration.ofSeconds(2), runNext());
   }
 
   @Test
   void aRoundWaitsForPassesThatWereNotKnownWhenItWasSet() {
-    queue.wake("a");
+    queue.enqueue("a");
     runNext();
-    queue.wake("b"); // set for 20 ms
+    queue.enqueue("b"); // set for 20 ms
     pace.reconcileTook(Duration.ofMillis(100)); // and only now the pass of a ended
 
     runNext();
@@ -99,11 +99,11 @@ class WorkQueueTest {
 
   @Test
   void anAlarmAfterAPauseIsNotHeld() {
-    queue.wake("a");
+    queue.enqueue("a");
     runNext();
     pace.reconcileTook(Duration.ofMillis(100));
     now += Duration.ofMinutes(1).toNanos();
-    queue.wake("a");
+    queue.enqueue("a");
 
     assertEquals(Duration.ZERO, runNext());
   }
@@ -111,7 +111,7 @@ class WorkQueueTest {
   @Test
   void aRoundThatNeverReachesTheReconcileThreadIsAStall() {
     queue.connect(() -> Set.of("a"), reconciled::add, _ -> {});
-    queue.wakeAll();
+    queue.enqueueAll();
     runNext();
     now += Duration.ofMinutes(3).toNanos();
 
@@ -121,7 +121,7 @@ class WorkQueueTest {
   @Test
   void aRoundWithNothingToReconcileIsNotAStall() {
     queue.connect(Set::of, reconciled::add, Runnable::run);
-    queue.wakeAll();
+    queue.enqueueAll();
     runNext();
     now += Duration.ofMinutes(3).toNanos();
 

@@ -56,7 +56,7 @@ public sealed interface Action {
   /// Reads a node before something is taken away because of what it carries, where no patch of the
   /// same list tests that: what a leader before did there may not be seen yet.
   ///
-  /// Precondition: it stands for the NodeWright as it was seen ([NodeView#standsAs]).
+  /// Precondition: it stands for the NodeWright as it was seen ([NodeView#unchangedSince]).
   ///
   /// @param seen the node as it was decided on
   /// @param nodeWright whose record decided
@@ -194,16 +194,22 @@ public sealed interface Action {
   /// UID.
   ///
   /// @param seen the Job as it was decided on
-  /// @param told what was told, with what was told of it before
-  record NoteOnJob(JobFacts seen, SortedSet<String> told) implements Action {
+  /// @param notes what was told, with what was told of it before
+  record NoteOnJob(JobFacts seen, SortedSet<String> notes) implements Action {
     /// Copies the notes.
     public NoteOnJob {
-      told = Collections.unmodifiableSortedSet(new TreeSet<>(told));
+      notes = Collections.unmodifiableSortedSet(new TreeSet<>(notes));
     }
 
     /// Whether the executor should complete the note from the Job's `FailedCreate` events.
     public boolean wantsPodRejection() {
-      return !PodRejection.of(told).equals(PodRejection.of(seen.told()));
+      return !PodRejection.of(notes).equals(PodRejection.of(seen.notes()));
+    }
+
+    /// @deprecated use [#notes]
+    @Deprecated
+    public SortedSet<String> told() {
+      return notes();
     }
   }
 

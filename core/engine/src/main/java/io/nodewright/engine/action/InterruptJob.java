@@ -6,6 +6,7 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.ResourceId;
 import io.nodewright.engine.rollout.Toleration;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +26,8 @@ import java.util.TreeSet;
 /// @param deadline bound of the whole Job; zero for none
 /// @param additionalTolerations of the NodeWright, in spec order
 /// @param resourceId value of `SKYHOOK_RESOURCE_ID`, under which a host runs it once
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record InterruptJob(
     JobKey key,
     Interrupt.Of interrupt,
@@ -71,5 +74,9 @@ public record InterruptJob(
     }
     covers = Collections.unmodifiableSortedSet(new TreeSet<>(covers));
     additionalTolerations = List.copyOf(additionalTolerations);
+  }
+
+  public InterruptJobBuilder toBuilder() {
+    return InterruptJobBuilder.builder(this);
   }
 }

@@ -3,6 +3,7 @@ package io.nodewright.engine.action;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.rollout.Toleration;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -23,6 +24,8 @@ import java.util.TreeSet;
 /// @param configKeys keys of the package's ConfigMap, each mounted as one file
 /// @param heldConfig whether `spec` has an earlier generation's config, because an edit is held
 /// @param ignoreMarkers whether the agent must run steps that it has marked as done
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record StageJob(
     JobKey key,
     String nodeWrightUid,
@@ -65,5 +68,9 @@ public record StageJob(
   public StageJob {
     additionalTolerations = List.copyOf(additionalTolerations);
     configKeys = Collections.unmodifiableSortedSet(new TreeSet<>(configKeys));
+  }
+
+  public StageJobBuilder toBuilder() {
+    return StageJobBuilder.builder(this);
   }
 }

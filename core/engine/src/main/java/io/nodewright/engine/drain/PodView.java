@@ -2,6 +2,7 @@ package io.nodewright.engine.drain;
 
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.rollout.Toleration;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +26,8 @@ import java.util.TreeMap;
 /// @param disruptionAllowed whether its latest dry-run eviction succeeded
 /// @param claims the PersistentVolumeClaims that it mounts, as `namespace/name`
 /// @param placement [Placement#NONE] unless it is a replica of the operator
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record PodView(
     PodRef ref,
     String node,
@@ -176,42 +179,12 @@ public record PodView(
 
   /// The same pod, on its way out: its eviction was accepted and no watch has shown that yet.
   public PodView asTerminating() {
-    return new PodView(
-        ref,
-        node,
-        labels,
-        finished,
-        mirror,
-        staysOnCordoned,
-        ofPackage,
-        controller,
-        true,
-        emptyDir,
-        controllerUid,
-        disruptionAllowed,
-        termination,
-        claims,
-        placement);
+    return toBuilder().terminating(true).build();
   }
 
   /// The same pod after a successful dry-run eviction.
   public PodView withDisruptionAllowed() {
-    return new PodView(
-        ref,
-        node,
-        labels,
-        finished,
-        mirror,
-        staysOnCordoned,
-        ofPackage,
-        controller,
-        terminating,
-        emptyDir,
-        controllerUid,
-        true,
-        termination,
-        claims,
-        placement);
+    return toBuilder().disruptionAllowed(true).build();
   }
 
   /// Whether it is somebody's workload, rather than part of the node.
@@ -227,5 +200,9 @@ public record PodView(
   /// Whether it belongs to the operator's Deployment.
   public boolean ofOperator() {
     return !placement.terms().isEmpty();
+  }
+
+  public PodViewBuilder toBuilder() {
+    return PodViewBuilder.builder(this);
   }
 }

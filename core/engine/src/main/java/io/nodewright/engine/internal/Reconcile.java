@@ -2,9 +2,6 @@ package io.nodewright.engine.internal;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
-import io.nodewright.engine.internal.admission.AdmissionCheck;
-import io.nodewright.engine.internal.admission.Batches;
-import io.nodewright.engine.internal.admission.StartLimit;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.internal.cache.Validity;
@@ -12,18 +9,22 @@ import io.nodewright.engine.internal.facts.Deletion;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.plan.ConfigGates;
-import io.nodewright.engine.internal.plan.Departures;
-import io.nodewright.engine.internal.plan.NodeOrders;
 import io.nodewright.engine.internal.plan.NodePlans;
-import io.nodewright.engine.internal.plan.OwnedConfigMaps;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.internal.plan.RequeueAfter;
-import io.nodewright.engine.internal.plan.SharedState;
-import io.nodewright.engine.internal.plan.TaintWork;
+import io.nodewright.engine.internal.plan.cleanup.NodeCleanup;
+import io.nodewright.engine.internal.plan.cleanup.OwnedConfigMaps;
+import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.plan.job.NodeOrders;
+import io.nodewright.engine.internal.plan.job.SharedState;
+import io.nodewright.engine.internal.plan.node.TaintWork;
 import io.nodewright.engine.internal.report.StatusActions;
 import io.nodewright.engine.internal.report.StatusReport;
 import io.nodewright.engine.internal.report.UnsupportedNodes;
+import io.nodewright.engine.internal.scheduling.AdmissionCheck;
+import io.nodewright.engine.internal.scheduling.Batches;
+import io.nodewright.engine.internal.scheduling.Checks;
+import io.nodewright.engine.internal.scheduling.StartLimit;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
@@ -37,7 +38,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /// One reconcile of one NodeWright: facts, admission, planning, reporting.
 public final class Reconcile {
@@ -45,7 +45,7 @@ public final class Reconcile {
   private final CachingPlanner planner;
   private final Scope scope;
   private final StartLimit startLimit;
-  private final Departures departures;
+  private final NodeCleanup departures;
   private final NodeOrders orders;
   private final List<NodeActions> nodeActions = new ArrayList<>();
   private final List<Action> own = new ArrayList<>();
@@ -70,12 +70,12 @@ public final class Reconcile {
     this.context = context;
     this.planner = cache.planner(context);
     this.scope = planner.scope();
-    this.departures = new Departures(scope);
+    this.departures = new NodeCleanup(scope);
     this.orders = new NodeOrders(context);
     this.verdicts = new Verdicts.Builder((1 + context.packages().size()) * scope.nodes().size());
   }
 
-  public Result run(Function<Scope, List<AdmissionCheck>> checks) {
+  public Result run(Checks.Factory factory) {
     NodeWrightView view = context.view();
     if (!view.finalizer()) {
       if (!view.deleting()) {
@@ -90,10 +90,10 @@ public final class Reconcile {
     if (cordonMayBeInFlight()) {
       return result(view.status(), NodePlans.NONE, true);
     }
-    Batches batches = planner.admit(checks.apply(scope));
-
-    slotsWanted.addAll(batches.slotsWanted(scope));
-    podsWanted.addAll(batches.podsWanted(scope));
+    Checks checks = factory.of(scope);
+    Batches batches = planner.admit(checks);
+    AdmissionCheck.Requests requests = new AdmissionCheck.Requests(slotsWanted, podsWanted);
+    checks.nodes().forEach(check -> check.request(batches, requests));
     ConfigGates gates = new ConfigGates(context, scope);
     NodePlans plans = planner.plan(batches, startLimit, new SharedState(gates, orders), verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
@@ -143,11 +143,11 @@ public final class Reconcile {
 
   private Result result(PublishedStatus status, NodePlans plans, boolean poll) {
     nodeActions.sort(
-        Comparator.comparing((NodeActions each) -> !each.atWork())
+        Comparator.comparing((NodeActions each) -> !each.inProgress())
             .thenComparing(NodeActions::node));
     SortedMap<String, String> emitted = new TreeMap<>(orders.memory());
     for (PlannedNode each : plans.individual()) {
-      emitted.putAll(each.plan().told());
+      emitted.putAll(each.plan().emittedEvents());
       if (each.plan().podsWanted()) {
         podsWanted.add(each.node().name());
       }

@@ -103,7 +103,7 @@ public final class InterruptMembers {
 
   private Optional<Member> owing(
       PackageSpec spec, PackageRecord record, Stage lane, Standing standing) {
-    boolean uninstalls = record.stage().inUninstallLane();
+    boolean uninstalls = record.stage().isUninstall();
     if (uninstalls != (lane == Stage.UNINSTALL_INTERRUPT) || (!uninstalls && waits(spec, record))) {
       return Optional.empty();
     }

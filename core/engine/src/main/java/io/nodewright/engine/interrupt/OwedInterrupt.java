@@ -22,7 +22,7 @@ public final class OwedInterrupt {
   /// @param changedKeys config keys that changed beyond what the record shows
   public static Interrupt of(
       PackageSpec spec, PackageRecord record, Collection<String> changedKeys) {
-    if (record.stage().inUninstallLane()) {
+    if (record.stage().isUninstall()) {
       return spec.interrupt(); // the lane never looks at the flag
     }
     SortedSet<String> keys = record.owedKeys(spec, changedKeys);
@@ -45,12 +45,19 @@ public final class OwedInterrupt {
   /// interrupt nothing is owed, whatever the flag of a config change says.
   ///
   /// @param start the record of the stage that runs or is to start
-  public static boolean needsQuietNode(
+  public static boolean needsDrain(
       PackageSpec spec, PackageRecord start, Collection<String> changedKeys) {
     return switch (start.stage()) {
       case POST_INTERRUPT -> false;
       case UNINSTALL, UNINSTALL_INTERRUPT, APPLY, UPGRADE, CONFIG, INTERRUPT ->
           of(spec, start, changedKeys) instanceof Interrupt.Of;
     };
+  }
+
+  /// @deprecated use [#needsDrain]
+  @Deprecated
+  public static boolean needsQuietNode(
+      PackageSpec spec, PackageRecord start, Collection<String> changedKeys) {
+    return needsDrain(spec, start, changedKeys);
   }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.engine.lifecycle;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -26,9 +27,11 @@ import java.util.TreeSet;
 /// @param restartAllowance restart budget of an interrupt Job fixed at its creation; negative when
 ///   it has none
 /// @param restartLimitExceeded whether it was ended for its restarts
-/// @param told what of it was told already, one word each
+/// @param notes what of it was told already, one word each
 /// @param run what only an interrupt Job tells; [InterruptRun#NONE] for a package stage
 /// @param attempts the Pods that were seen, oldest first
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record JobFacts(
     JobKey key,
     String name,
@@ -46,7 +49,7 @@ public record JobFacts(
     SortedSet<PackageRef> covers,
     int restartAllowance,
     boolean restartLimitExceeded,
-    SortedSet<String> told,
+    SortedSet<String> notes,
     InterruptRun run,
     List<Attempt> attempts) {
 
@@ -56,38 +59,44 @@ public record JobFacts(
         covers.isEmpty()
             ? Collections.emptySortedSet()
             : Collections.unmodifiableSortedSet(new TreeSet<>(covers));
-    told =
-        told.isEmpty()
+    notes =
+        notes.isEmpty()
             ? Collections.emptySortedSet()
-            : Collections.unmodifiableSortedSet(new TreeSet<>(told));
+            : Collections.unmodifiableSortedSet(new TreeSet<>(notes));
     attempts = List.copyOf(attempts);
   }
 
-  /// A Job that was taken away from its Pod, which still is on the node and may be at work: told by
-  /// the Pod alone, and as good as a Job that is being deleted. Its Pod stands for its name.
+  /// A builder for an unfinished Job that was created and started at `created`, and has no pod yet.
+  public static JobFactsBuilder builder(JobKey key, String name, String uid, Instant created) {
+    return JobFactsBuilder.builder()
+        .key(key)
+        .name(name)
+        .uid(uid)
+        .ownerUid("")
+        .created(created)
+        .activeSince(created)
+        .phase(new JobPhase.Unfinished())
+        .template(JobTemplate.UNKNOWN)
+        .covers(Collections.emptySortedSet())
+        .restartAllowance(-1)
+        .notes(Collections.emptySortedSet())
+        .run(InterruptRun.NONE)
+        .attempts(List.of());
+  }
+
+  /// Stands in for a deleted Job whose pod may still be running. It has the pod's name, and counts
+  /// as being deleted.
   public static JobFacts lost(JobKey key, String uid, Attempt pod) {
-    return new JobFacts(
-        key,
-        pod.pod(),
-        uid,
-        "",
-        pod.created(),
-        Instant.EPOCH,
-        new JobPhase.Lost(),
-        false,
-        false,
-        true,
-        false,
-        0,
-        JobTemplate.UNKNOWN,
-        key.stage().isInterrupt()
-            ? new TreeSet<>(List.of(key.ref()))
-            : Collections.emptySortedSet(),
-        -1,
-        false,
-        Collections.emptySortedSet(),
-        InterruptRun.NONE,
-        List.of(pod));
+    return builder(key, pod.pod(), uid, pod.created())
+        .activeSince(Instant.EPOCH)
+        .phase(new JobPhase.Lost())
+        .deleting(true)
+        .covers(
+            key.stage().isInterrupt()
+                ? new TreeSet<>(List.of(key.ref()))
+                : Collections.emptySortedSet())
+        .attempts(List.of(pod))
+        .build();
   }
 
   /// Whether it may still start Pods, or have one at work.
@@ -96,7 +105,7 @@ public record JobFacts(
   }
 
   /// Whether it may work on its node now: a suspended Job has no Pods.
-  public boolean atWork() {
+  public boolean active() {
     return unfinished() && !suspended;
   }
 
@@ -107,25 +116,22 @@ public record JobFacts(
 
   /// This Job with the Pods that were seen of it.
   public JobFacts withAttempts(List<Attempt> seen) {
-    return new JobFacts(
-        key,
-        name,
-        uid,
-        ownerUid,
-        created,
-        activeSince,
-        phase,
-        processed,
-        suspended,
-        deleting,
-        hasTtl,
-        failedAttempts,
-        template,
-        covers,
-        restartAllowance,
-        restartLimitExceeded,
-        told,
-        run,
-        seen);
+    return toBuilder().attempts(seen).build();
+  }
+
+  /// @deprecated use [#notes]
+  @Deprecated
+  public SortedSet<String> told() {
+    return notes();
+  }
+
+  /// @deprecated use [#active]
+  @Deprecated
+  public boolean atWork() {
+    return active();
+  }
+
+  public JobFactsBuilder toBuilder() {
+    return JobFactsBuilder.builder(this);
   }
 }

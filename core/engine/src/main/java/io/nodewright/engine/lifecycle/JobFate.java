@@ -80,7 +80,7 @@ public sealed interface JobFate {
     Stage stage = job.key().stage();
     boolean complete = job.phase() instanceof JobPhase.Complete;
     if (entry.isEmpty()) {
-      return complete && stage.inUninstallLane()
+      return complete && stage.isUninstall()
           ? new Keep()
           : new Delete("the node has no record of its package");
     }

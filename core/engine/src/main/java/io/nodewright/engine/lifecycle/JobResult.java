@@ -16,9 +16,11 @@ import java.util.stream.Collectors;
 ///
 /// @param put records that change
 /// @param remove records that go
-/// @param failedForGood whether this is the verdict that the stage failed, to be told once
+/// @param failedPermanently whether this is the verdict that the stage failed, to be told once
 public record JobResult(
-    SortedMap<PackageRef, PackageRecord> put, SortedSet<PackageRef> remove, boolean failedForGood) {
+    SortedMap<PackageRef, PackageRecord> put,
+    SortedSet<PackageRef> remove,
+    boolean failedPermanently) {
 
   /// Nothing changes: the postcondition holds already, or the entry is not the Job's any more.
   public static final JobResult NOTHING =
@@ -171,5 +173,11 @@ public record JobResult(
     SortedMap<PackageRef, PackageRecord> put = new TreeMap<>();
     put.put(record.ref(), record);
     return new JobResult(put, Collections.emptySortedSet(), false);
+  }
+
+  /// @deprecated use [#failedPermanently]
+  @Deprecated
+  public boolean failedForGood() {
+    return failedPermanently();
   }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.engine.lifecycle;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,8 @@ import java.util.TreeMap;
 /// @param configDigest the [ConfigChecksum#digest] that `apply`, `upgrade` or `config` last started
 ///   with; empty if unknown
 /// @param pending what else the run owes
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record PackageRecord(
     PackageRef ref,
     String image,
@@ -112,7 +115,7 @@ public record PackageRecord(
     boolean interrupted = next == Stage.POST_INTERRUPT;
     boolean replaces =
         next.before(Stage.CONFIG)
-            && !(next.inUninstallLane() && installed().version().equals(ref.version()));
+            && !(next.isUninstall() && installed().version().equals(ref.version()));
     PendingWork left =
         new PendingWork(
             interrupted ? Collections.emptySortedSet() : pending.changedKeys(),
@@ -125,7 +128,7 @@ public record PackageRecord(
         next,
         StageState.IN_PROGRESS,
         0,
-        interruptPending && !interrupted && !next.inUninstallLane(),
+        interruptPending && !interrupted && !next.isUninstall(),
         sequence,
         unknownMembers,
         configDigest,
@@ -134,82 +137,27 @@ public record PackageRecord(
 
   /// This record with another state of the same stage.
   public PackageRecord with(StageState newState, int newRestarts) {
-    return new PackageRecord(
-        ref,
-        image,
-        containerSha,
-        stage,
-        newState,
-        newRestarts,
-        interruptPending,
-        sequence,
-        unknownMembers,
-        configDigest,
-        pending);
+    return toBuilder().state(newState).restarts(newRestarts).build();
   }
 
   /// This record with another config digest.
   public PackageRecord withConfigDigest(String digest) {
-    return new PackageRecord(
-        ref,
-        image,
-        containerSha,
-        stage,
-        state,
-        restarts,
-        interruptPending,
-        sequence,
-        unknownMembers,
-        digest,
-        pending);
+    return toBuilder().configDigest(digest).build();
   }
 
   /// This record with other pending work.
   public PackageRecord withPending(PendingWork work) {
-    return new PackageRecord(
-        ref,
-        image,
-        containerSha,
-        stage,
-        state,
-        restarts,
-        interruptPending,
-        sequence,
-        unknownMembers,
-        configDigest,
-        work);
+    return toBuilder().pending(work).build();
   }
 
   /// This record, owing the package's own interrupt or not.
   public PackageRecord withInterruptPending(boolean owed) {
-    return new PackageRecord(
-        ref,
-        image,
-        containerSha,
-        stage,
-        state,
-        restarts,
-        owed,
-        sequence,
-        unknownMembers,
-        configDigest,
-        pending);
+    return toBuilder().interruptPending(owed).build();
   }
 
   /// This record with another sequence number.
   public PackageRecord inSequence(int place) {
-    return new PackageRecord(
-        ref,
-        image,
-        containerSha,
-        stage,
-        state,
-        restarts,
-        interruptPending,
-        place,
-        unknownMembers,
-        configDigest,
-        pending);
+    return toBuilder().sequence(place).build();
   }
 
   /// This record once the host has been given the spec's config: it owes the interrupts of the keys
@@ -295,6 +243,10 @@ public record PackageRecord(
 
   /// Whether the package is in the uninstall cycle.
   public boolean inUninstallCycle() {
-    return stage.inUninstallLane();
+    return stage.isUninstall();
+  }
+
+  public PackageRecordBuilder toBuilder() {
+    return PackageRecordBuilder.builder(this);
   }
 }

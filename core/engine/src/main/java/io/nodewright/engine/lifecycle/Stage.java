@@ -37,7 +37,7 @@ public enum Stage {
   }
 
   /// Whether the stage belongs to the uninstall lane.
-  public boolean inUninstallLane() {
+  public boolean isUninstall() {
     return this == UNINSTALL || this == UNINSTALL_INTERRUPT;
   }
 
@@ -54,5 +54,11 @@ public enum Stage {
       }
     }
     return Optional.empty();
+  }
+
+  /// @deprecated use [#isUninstall]
+  @Deprecated
+  public boolean inUninstallLane() {
+    return isUninstall();
   }
 }

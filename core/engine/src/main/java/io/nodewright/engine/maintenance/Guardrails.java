@@ -3,6 +3,7 @@ package io.nodewright.engine.maintenance;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.LabelSelector;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -15,6 +16,8 @@ import java.util.SortedMap;
 /// @param prometheusChecks PromQL queries by check name
 /// @param healthTimeout how long a returned node may fail before it is erroring; zero for no limit
 /// @param uncordonAfterHealthy whether a node stays cordoned until it passes its checks
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record Guardrails(
     LabelSelector nodeSelector,
     Budget maxUnavailable,
@@ -64,8 +67,17 @@ public record Guardrails(
 
   /// Copies the collections.
   public Guardrails {
+    if (maxDomains < 0 || soak.isNegative() || healthTimeout.isNegative()) {
+      throw new IllegalArgumentException(
+          "maxDomains, soak and healthTimeout must not be negative, got %d, %s and %s"
+              .formatted(maxDomains, soak, healthTimeout));
+    }
     windows = List.copyOf(windows);
     nodeChecks = ByName.copyOf(nodeChecks);
     prometheusChecks = ByName.copyOf(prometheusChecks);
+  }
+
+  public GuardrailsBuilder toBuilder() {
+    return GuardrailsBuilder.builder(this);
   }
 }

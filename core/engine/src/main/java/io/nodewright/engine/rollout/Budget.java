@@ -9,12 +9,20 @@ public sealed interface Budget {
   /// An absolute number.
   ///
   /// @param nodes 0 or more; 0 admits no node
-  record Count(int nodes) implements Budget {}
+  record Count(int nodes) implements Budget {
+    public Count {
+      Ranges.atLeast("count", nodes, 0);
+    }
+  }
 
   /// A share.
   ///
   /// @param percent 0 to 100
-  record Percent(int percent) implements Budget {}
+  record Percent(int percent) implements Budget {
+    public Percent {
+      Ranges.percent("percent", percent);
+    }
+  }
 
   /// The ceiling for that population, as status reports it: a count as given, a percentage rounded
   /// down but at least 1, and 0 when nothing matches a percentage.

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// One compartment's part of a pass: resumes its members, scores a finished batch and admits the
 /// next. Nodes are identified by their index in the scope.
@@ -50,8 +51,8 @@ final class CompartmentRun {
   }
 
   /// @param allAtOnce whether nodes are admitted without waiting for the batch to end
-  /// @param ignoreStops whether a stopped compartment continues
-  Result run(BatchState stored, boolean allAtOnce, boolean ignoreStops) {
+  /// @param admits whether further nodes may be admitted
+  Result run(BatchState stored, boolean allAtOnce, Predicate<BatchState> admits) {
     BitSet current = currentBatch(stored);
     boolean unchanged =
         members.adopted().isEmpty() && current.cardinality() == stored.currentBatchNodes().size();
@@ -61,7 +62,7 @@ final class CompartmentRun {
     if (ended) {
       state = evaluate(current, state);
     }
-    if ((ended || allAtOnce) && (!state.shouldStop() || ignoreStops)) {
+    if ((ended || allAtOnce) && admits.test(state)) {
       state = admit(state);
     }
     boolean held = waiting && !progressing && picked.isEmpty();

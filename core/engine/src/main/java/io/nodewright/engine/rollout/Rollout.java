@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /// The batch engine: drop, resume, evaluate, admit. Slots and progress are derived from the nodes
 /// in each pass; only membership, order and batch state are remembered. A node is known by its
@@ -19,6 +20,7 @@ public final class Rollout {
   private final ByName<RolloutNode> scope;
   private final Selection selection;
   private final boolean ignoreStops;
+  private final BiPredicate<String, BatchState> admits;
 
   private final Members members;
   private final SortedMap<String, BatchState> batches = new TreeMap<>();
@@ -36,7 +38,9 @@ public final class Rollout {
       List<String> departed,
       long maxMemberBytes,
       boolean ignoreStops,
+      BiPredicate<String, BatchState> admits,
       Instant now) {
+    this.admits = admits;
     this.departed = departed;
     this.compartments = compartments;
     this.scope = scope;
@@ -97,8 +101,41 @@ public final class Rollout {
       long maxMemberBytes,
       boolean ignoreStops,
       Instant now) {
+    return step(
+        memory,
+        compartments,
+        scope,
+        selection,
+        departed,
+        maxMemberBytes,
+        ignoreStops,
+        (_, batch) -> ignoreStops || !batch.shouldStop(),
+        now);
+  }
+
+  /// As above, where the caller decides whether a compartment may admit further nodes.
+  ///
+  /// @param admits given a compartment's name and its state after the last batch was evaluated
+  public static RolloutStep step(
+      Membership memory,
+      Compartments compartments,
+      ByName<RolloutNode> scope,
+      Selection selection,
+      List<String> departed,
+      long maxMemberBytes,
+      boolean ignoreStops,
+      BiPredicate<String, BatchState> admits,
+      Instant now) {
     return new Rollout(
-            memory, compartments, scope, selection, departed, maxMemberBytes, ignoreStops, now)
+            memory,
+            compartments,
+            scope,
+            selection,
+            departed,
+            maxMemberBytes,
+            ignoreStops,
+            admits,
+            now)
         .run(memory);
   }
 
@@ -130,7 +167,7 @@ public final class Rollout {
     Slots slots = new Slots(scope, population, departed, thresholdDecides);
     CompartmentRun.Result result =
         new CompartmentRun(spec, scope, population, members, slots)
-            .run(stored, compartments.allAtOnce(), ignoreStops);
+            .run(stored, compartments.allAtOnce(), batch -> admits.test(spec.name(), batch));
     running.addAll(result.running());
     admitted.addAll(result.picked());
     news.addAll(result.news());

@@ -14,14 +14,14 @@ import java.util.TreeSet;
 ///   start any
 /// @param admitted members picked in this pass
 /// @param compartmentOf compartment of each node in scope
-/// @param news what is to be told
+/// @param events what is to be told
 /// @param holds compartments that their budget keeps from making progress
 public record RolloutStep(
     Membership membership,
     SortedSet<String> running,
     SortedSet<String> admitted,
     ByName<String> compartmentOf,
-    List<BatchNews> news,
+    List<BatchNews> events,
     SortedMap<String, BudgetHold> holds) {
 
   /// A step in which no budget is exhausted.
@@ -30,12 +30,12 @@ public record RolloutStep(
       SortedSet<String> running,
       SortedSet<String> admitted,
       ByName<String> compartmentOf,
-      List<BatchNews> news) {
-    this(membership, running, admitted, compartmentOf, news, Collections.emptySortedMap());
+      List<BatchNews> events) {
+    this(membership, running, admitted, compartmentOf, events, Collections.emptySortedMap());
   }
 
   /// A pass that leaves all as it was: nobody runs, nobody is picked, no batch is judged.
-  public static RolloutStep standing(Membership memory) {
+  public static RolloutStep unchanged(Membership memory) {
     return new RolloutStep(
         memory,
         Collections.emptySortedSet(),
@@ -48,7 +48,19 @@ public record RolloutStep(
   public RolloutStep {
     running = Collections.unmodifiableSortedSet(new TreeSet<>(running));
     admitted = Collections.unmodifiableSortedSet(new TreeSet<>(admitted));
-    news = List.copyOf(news);
+    events = List.copyOf(events);
     holds = ByName.copyOf(holds);
+  }
+
+  /// @deprecated use [#unchanged]
+  @Deprecated
+  public static RolloutStep standing(Membership memory) {
+    return unchanged(memory);
+  }
+
+  /// @deprecated use [#events]
+  @Deprecated
+  public List<BatchNews> news() {
+    return events();
   }
 }

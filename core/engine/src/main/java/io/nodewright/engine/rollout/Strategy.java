@@ -7,14 +7,28 @@ public sealed interface Strategy {
   record None() implements Strategy {}
 
   /// Every batch has the same size.
-  record Fixed(int initialBatch, Thresholds thresholds) implements Strategy {}
+  record Fixed(int initialBatch, Thresholds thresholds) implements Strategy {
+    public Fixed {
+      Ranges.atLeast("initialBatch", initialBatch, 1);
+    }
+  }
 
   /// Each passed batch adds `delta`, each failed one takes it away.
-  record Linear(int initialBatch, int delta, Thresholds thresholds) implements Strategy {}
+  record Linear(int initialBatch, int delta, Thresholds thresholds) implements Strategy {
+    public Linear {
+      Ranges.atLeast("initialBatch", initialBatch, 1);
+      Ranges.atLeast("delta", delta, 1);
+    }
+  }
 
   /// Each passed batch multiplies by `growthFactor`, each failed one divides.
   record Exponential(int initialBatch, int growthFactor, Thresholds thresholds)
-      implements Strategy {}
+      implements Strategy {
+    public Exponential {
+      Ranges.atLeast("initialBatch", initialBatch, 1);
+      Ranges.atLeast("growthFactor", growthFactor, 1);
+    }
+  }
 
   /// When a batch passes and when the compartment stops.
   ///
@@ -24,6 +38,12 @@ public sealed interface Strategy {
   record Thresholds(int batchThreshold, int failureThreshold, int safetyLimit) {
     /// The API's defaults.
     public static final Thresholds DEFAULTS = new Thresholds(100, 0, 50);
+
+    public Thresholds {
+      Ranges.percent("batchThreshold", batchThreshold);
+      Ranges.atLeast("failureThreshold", failureThreshold, 0);
+      Ranges.percent("safetyLimit", safetyLimit);
+    }
 
     /// The thresholds of a strategy.
     public static Thresholds of(Strategy strategy) {

@@ -1,6 +1,7 @@
 package io.nodewright.engine.snapshot;
 
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,6 +18,8 @@ import java.util.TreeMap;
 /// @param gateOpen whether an earlier release marked it while delivering an edit
 /// @param data its data
 /// @param firstNode the claim on `SKYHOOK_NODE_ORDER` 0
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record ConfigMapView(
     String nodeWright,
     PackageRef ref,
@@ -56,5 +59,9 @@ public record ConfigMapView(
   /// Copies the data.
   public ConfigMapView {
     data = Collections.unmodifiableSortedMap(new TreeMap<>(data));
+  }
+
+  public ConfigMapViewBuilder toBuilder() {
+    return ConfigMapViewBuilder.builder(this);
   }
 }

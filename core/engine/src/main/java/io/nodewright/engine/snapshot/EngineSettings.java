@@ -1,6 +1,7 @@
 package io.nodewright.engine.snapshot;
 
 import io.nodewright.engine.rollout.Taint;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /// The operator's settings that decisions depend on.
@@ -15,6 +16,8 @@ import java.time.Duration;
 /// @param ttlSucceeded how long a complete Job is kept
 /// @param ttlFailed how long a failed Job is kept
 /// @param idleInterval longest pause between passes
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record EngineSettings(
     String agentImage,
     String operatorVersion,
@@ -31,6 +34,14 @@ public record EngineSettings(
   /// NodeWrights in place of the product version, because upstream's tools compare it.
   public static final String API_LEVEL = "v0.21.0";
 
+  public EngineSettings {
+    if (backoffLimit < 0 || !idleInterval.isPositive()) {
+      throw new IllegalArgumentException(
+          "backoffLimit must not be negative and idleInterval must be positive, got %d and %s"
+              .formatted(backoffLimit, idleInterval));
+    }
+  }
+
   /// What an operator has that is told nothing but its agent image.
   public static EngineSettings standard(String agentImage, String operatorVersion) {
     return new EngineSettings(
@@ -44,5 +55,9 @@ public record EngineSettings(
         Duration.ofHours(1),
         Duration.ofHours(24),
         Duration.ofMinutes(10));
+  }
+
+  public EngineSettingsBuilder toBuilder() {
+    return EngineSettingsBuilder.builder(this);
   }
 }

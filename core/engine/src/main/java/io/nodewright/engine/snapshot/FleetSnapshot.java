@@ -4,6 +4,7 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.names.ByName;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +24,11 @@ import java.util.TreeMap;
 /// @param busyNodes nodes whose actions of an earlier pass still run, each with the NodeWright of
 ///   that pass: nothing new is decided for them
 /// @param pods pods that are watched
-/// @param told what each NodeWright's last decision had told of, see
+/// @param emittedEvents what each NodeWright's last decision had told of, see
 ///   [Decision][io.nodewright.engine.Decision]
 /// @param maintenancePolicies by name
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record FleetSnapshot(
     EngineSettings settings,
     SortedMap<String, NodeView> nodes,
@@ -37,7 +40,7 @@ public record FleetSnapshot(
     Map<JobKey, Refusal> refusals,
     SortedMap<String, String> busyNodes,
     PodsSeen pods,
-    SortedMap<String, SortedMap<String, String>> told,
+    SortedMap<String, SortedMap<String, String>> emittedEvents,
     SortedMap<String, MaintenancePolicyView> maintenancePolicies) {
 
   /// A cluster without MaintenancePolicies.
@@ -52,7 +55,7 @@ public record FleetSnapshot(
       Map<JobKey, Refusal> refusals,
       SortedMap<String, String> busyNodes,
       PodsSeen pods,
-      SortedMap<String, SortedMap<String, String>> told) {
+      SortedMap<String, SortedMap<String, String>> emittedEvents) {
     this(
         settings,
         nodes,
@@ -64,7 +67,7 @@ public record FleetSnapshot(
         refusals,
         busyNodes,
         pods,
-        told,
+        emittedEvents,
         Collections.emptySortedMap());
   }
 
@@ -79,7 +82,7 @@ public record FleetSnapshot(
     metadata = Collections.unmodifiableSortedMap(metadata);
     refusals = Collections.unmodifiableMap(refusals);
     busyNodes = Collections.unmodifiableSortedMap(busyNodes);
-    told = Collections.unmodifiableSortedMap(told);
+    emittedEvents = Collections.unmodifiableSortedMap(emittedEvents);
     maintenancePolicies = Collections.unmodifiableSortedMap(maintenancePolicies);
   }
 
@@ -125,5 +128,15 @@ public record FleetSnapshot(
   /// Our Jobs on that node, of every NodeWright.
   public List<JobFacts> jobsOn(String node) {
     return jobs.getOrDefault(node, List.of());
+  }
+
+  /// @deprecated use [#emittedEvents]
+  @Deprecated
+  public SortedMap<String, SortedMap<String, String>> told() {
+    return emittedEvents();
+  }
+
+  public FleetSnapshotBuilder toBuilder() {
+    return FleetSnapshotBuilder.builder(this);
   }
 }

@@ -4,6 +4,7 @@ import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,6 +25,8 @@ import java.util.SortedMap;
 /// @param managed annotation `managed_<nw>`: what the host has of each package, which survives a
 ///   reset
 /// @param rollout annotation `rollout_<nw>`
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeRecord(
     NodeState state,
     String stateText,
@@ -128,5 +131,9 @@ public record NodeRecord(
       case NodeState.Known readable -> readable.entry(ref);
       case NodeState.Unreadable _ -> Optional.empty();
     };
+  }
+
+  public NodeRecordBuilder toBuilder() {
+    return NodeRecordBuilder.builder(this);
   }
 }

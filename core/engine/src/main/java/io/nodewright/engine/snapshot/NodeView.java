@@ -4,6 +4,7 @@ import io.nodewright.engine.drain.CordonFacts;
 import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Taint;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
@@ -29,6 +30,8 @@ import java.util.TreeSet;
 /// @param marks who owns its cordon, runtime-required taint and autoscaler annotations
 /// @param ready whether its `Ready` condition is true
 /// @param teardown whether it is being deleted, and which volumes it still has
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeView(
     String name,
     String uid,
@@ -218,7 +221,7 @@ public record NodeView(
 
   /// Whether it is the node that another view is of, and carries the same of that NodeWright: its
   /// record, and who keeps the node from being scheduled. Heartbeats and labels make no difference.
-  public boolean standsAs(NodeView other, String nodeWright) {
+  public boolean unchangedSince(NodeView other, String nodeWright) {
     return uid.equals(other.uid)
         && cordon(nodeWright).equals(other.cordon(nodeWright))
         && record(nodeWright).equals(other.record(nodeWright));
@@ -264,5 +267,15 @@ public record NodeView(
     /// Neither is there.
     public static final NodeConditions NONE =
         new NodeConditions(false, false, Instant.EPOCH, false, Instant.EPOCH);
+  }
+
+  /// @deprecated use [#unchangedSince]
+  @Deprecated
+  public boolean standsAs(NodeView other, String nodeWright) {
+    return unchangedSince(other, nodeWright);
+  }
+
+  public NodeViewBuilder toBuilder() {
+    return NodeViewBuilder.builder(this);
   }
 }

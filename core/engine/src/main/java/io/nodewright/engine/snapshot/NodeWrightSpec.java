@@ -7,6 +7,7 @@ import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.rollout.ResetOnCompletion;
 import io.nodewright.engine.rollout.Toleration;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -28,6 +29,8 @@ import java.util.TreeMap;
 /// @param autoTaintNewNodes whether new nodes get that taint
 /// @param cordonAfter whether nodes are cordoned when that taint goes
 /// @param packages by name
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeWrightSpec(
     LabelSelector nodeSelector,
     Budget budget,
@@ -48,5 +51,9 @@ public record NodeWrightSpec(
   public NodeWrightSpec {
     additionalTolerations = List.copyOf(additionalTolerations);
     packages = Collections.unmodifiableSortedMap(new TreeMap<>(packages));
+  }
+
+  public NodeWrightSpecBuilder toBuilder() {
+    return NodeWrightSpecBuilder.builder(this);
   }
 }

@@ -3,6 +3,7 @@ package io.nodewright.engine.snapshot;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.ordering.Place;
 import io.nodewright.engine.status.PublishedStatus;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,8 @@ import java.util.SortedMap;
 /// @param stoppedCompartments annotation `stopped-compartments`: consecutive failed batches by
 ///   compartment
 /// @param deletingDependents whether a foreground deletion is still removing the objects it owns
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeWrightView(
     String name,
     String uid,
@@ -90,21 +93,10 @@ public record NodeWrightView(
 
   /// This view with another resource version.
   public NodeWrightView withResourceVersion(String version) {
-    return new NodeWrightView(
-        name,
-        uid,
-        version,
-        generation,
-        created,
-        paused,
-        disabled,
-        deleting,
-        finalizer,
-        operatorVersion,
-        spec,
-        specProblems,
-        status,
-        stoppedCompartments,
-        deletingDependents);
+    return toBuilder().resourceVersion(version).build();
+  }
+
+  public NodeWrightViewBuilder toBuilder() {
+    return NodeWrightViewBuilder.builder(this);
   }
 }

@@ -3,7 +3,6 @@ package io.nodewright.engine.status;
 import io.nodewright.engine.status.Verdict.Reason;
 import io.nodewright.engine.status.Verdict.Severity;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,12 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/// The `NodesHeld` condition: one line for each wait reason that is not routine, most severe first.
-/// It is read back because it is the only record of when a pause or a taint began to hold a node.
+/// The stored wait reasons of a NodeWright, and the `NodesHeld` condition that renders them. They
+/// are read back because nothing else records when a pause or a taint began to hold a node.
 ///
 /// @param waits the wait of the first node with each reason
 public record HeldNodes(List<Verdict> waits) {
@@ -25,57 +21,15 @@ public record HeldNodes(List<Verdict> waits) {
 
   private static final int MAX_CAUSE = 800;
   private static final int MAX_LINES = 10;
-  private static final Pattern LINE =
-      Pattern.compile(
-          "(\\w+) on (\\S+)(?: \\(package (\\S+)\\))? since (\\S+): (.*?)\\.(?: Remedy: (.*?)\\.)?(?: Also on .*)?");
 
-  /// Reasons that begin for all affected nodes at once.
-  private static final List<Reason> COLLECTIVE =
-      List.of(
-          Reason.PAUSED,
-          Reason.DISABLED,
-          Reason.POLICY_MISSING,
-          Reason.SPEC_UNUSABLE,
-          Reason.BUDGET_EXHAUSTED,
-          Reason.MAINTENANCE_WINDOW,
-          Reason.MAINTENANCE_BUDGET,
-          Reason.MAINTENANCE_TOPOLOGY,
-          Reason.MAINTENANCE_HEALTH,
-          Reason.MAINTENANCE_POLICY_INVALID,
-          Reason.MAINTENANCE_POLICY_UNREADABLE,
-          Reason.MAINTENANCE_CONTROL_PLANE,
-          Reason.ROLLOUT_STOPPED);
-
-  /// Whether the status has the condition.
+  /// Whether the status reports a held node.
   public static boolean reported(PublishedStatus status) {
-    return status.conditions().stream().anyMatch(each -> each.type().equals(CONDITION));
+    return !status.waits().isEmpty();
   }
 
-  /// Reads the condition, skipping lines that this version does not understand.
+  /// The waits in `status.waits`.
   public static HeldNodes of(PublishedStatus status) {
-    return new HeldNodes(
-        status.conditions().stream()
-            .filter(each -> each.type().equals(CONDITION))
-            .flatMap(each -> each.message().lines())
-            .map(LINE::matcher)
-            .filter(Matcher::matches)
-            .flatMap(HeldNodes::parse)
-            .toList());
-  }
-
-  private static Stream<Verdict> parse(Matcher line) {
-    try {
-      Since since = new Since.At(Instant.parse(line.group(4)));
-      String packageName = line.group(3) == null ? "" : line.group(3);
-      String remedy = line.group(6) == null ? "" : line.group(6);
-      return Stream.of(Reason.values())
-          .filter(reason -> reason.word().equals(line.group(1)))
-          .map(
-              reason ->
-                  new Verdict(line.group(2), packageName, reason, line.group(5), since, remedy));
-    } catch (DateTimeParseException _) {
-      return Stream.empty();
-    }
+    return new HeldNodes(status.waits().stream().map(WaitSummary::first).toList());
   }
 
   /// The stored wait with this reason.
@@ -83,7 +37,7 @@ public record HeldNodes(List<Verdict> waits) {
     return waits.stream().filter(each -> each.reason() == reason).findFirst();
   }
 
-  /// Fills in an unknown start time from the condition, or else with `otherwise`.
+  /// Fills in an unknown start time from the stored wait, or else with `otherwise`.
   public Verdict dated(Verdict wait, Since otherwise) {
     if (wait.since() instanceof Since.At) {
       return wait;
@@ -91,17 +45,17 @@ public record HeldNodes(List<Verdict> waits) {
     Since since =
         find(wait.reason())
             .filter(
-                stored -> stored.node().equals(wait.node()) || COLLECTIVE.contains(wait.reason()))
+                stored ->
+                    stored.node().equals(wait.node())
+                        || wait.reason().scope() == Verdict.Scope.ROLLOUT)
             .map(Verdict::since)
             .orElse(otherwise);
     return new Verdict(
-        wait.node(), wait.packageName(), wait.reason(), wait.message(), since, wait.release());
+        wait.node(), wait.packageName(), wait.reason(), wait.message(), since, wait.remedy());
   }
 
-  /// Sets the condition from a decision's wait reasons, unless no node is held.
-  ///
-  /// @return its message; empty if no node is held
-  public String update(Conditions conditions, List<Verdict> verdicts, Instant now) {
+  /// The next `status.waits`: one entry for each reason that is not routine, most severe first.
+  public List<WaitSummary> summarize(List<Verdict> verdicts, Instant now) {
     SortedMap<Reason, List<Verdict>> byReason =
         new TreeMap<>(
             Comparator.comparing(Reason::severity)
@@ -110,16 +64,33 @@ public record HeldNodes(List<Verdict> waits) {
     for (Verdict wait : Verdicts.perNode(verdicts, Severity.HELD)) {
       byReason.computeIfAbsent(wait.reason(), _ -> new ArrayList<>()).add(wait);
     }
+    return byReason.values().stream()
+        .map(
+            same ->
+                new WaitSummary(bounded(dated(same.getFirst(), new Since.At(now))), same.size()))
+        .toList();
+  }
+
+  /// Sets the condition, with one line for each wait, unless there is none.
+  ///
+  /// @return its message; empty if no node is held
+  public static String setCondition(Conditions conditions, List<WaitSummary> waits) {
     List<String> lines = new ArrayList<>();
-    for (List<Verdict> same : byReason.values()) {
-      String others = same.size() > 1 ? " Also on " + (same.size() - 1) + " other node(s)." : "";
-      lines.add(describe(dated(same.getFirst(), new Since.At(now))) + others);
+    for (WaitSummary wait : waits) {
+      int others = wait.nodeCount() - 1;
+      lines.add(line(wait.first()) + (others > 0 ? " Also on " + others + " other node(s)." : ""));
     }
     String message = String.join("\n", lines);
-    if (!lines.isEmpty()) {
-      conditions.set(CONDITION, true, byReason.firstKey().word(), message);
+    if (!waits.isEmpty()) {
+      conditions.set(CONDITION, true, waits.getFirst().first().reason().word(), message);
     }
     return message;
+  }
+
+  /// @deprecated use [#summarize] and [#setCondition]
+  @Deprecated
+  public String update(Conditions conditions, List<Verdict> verdicts, Instant now) {
+    return setCondition(conditions, summarize(verdicts, now));
   }
 
   /// One line for each of the first ten waits, and the number of the rest.
@@ -130,19 +101,30 @@ public record HeldNodes(List<Verdict> waits) {
 
   /// One line with the reason, node, start time, cause and remedy.
   public static String describe(Verdict wait) {
+    return line(bounded(wait));
+  }
+
+  /// The wait as the API server stores it: whole seconds, and a cause of one bounded line.
+  private static Verdict bounded(Verdict wait) {
     String cause = wait.message().replaceAll("\\R+", " ").replaceFirst("\\.$", "");
     if (cause.codePointCount(0, cause.length()) > MAX_CAUSE) {
       cause = cause.substring(0, cause.offsetByCodePoints(0, MAX_CAUSE)) + " [truncated]";
     }
+    Since since =
+        wait.since() instanceof Since.At(var time)
+            ? new Since.At(time.truncatedTo(ChronoUnit.SECONDS))
+            : wait.since();
+    return new Verdict(wait.node(), wait.packageName(), wait.reason(), cause, since, wait.remedy());
+  }
+
+  private static String line(Verdict wait) {
     return "%s%s%s%s: %s.%s"
         .formatted(
             wait.reason().word(),
             wait.node().isEmpty() ? "" : " on " + wait.node(),
             wait.packageName().isEmpty() ? "" : " (package " + wait.packageName() + ")",
-            wait.since() instanceof Since.At(var time)
-                ? " since " + time.truncatedTo(ChronoUnit.SECONDS)
-                : "",
-            cause,
-            wait.release().isEmpty() ? "" : " Remedy: " + wait.release() + ".");
+            wait.since() instanceof Since.At(var time) ? " since " + time : "",
+            wait.message(),
+            wait.remedy().isEmpty() ? "" : " Remedy: " + wait.remedy() + ".");
   }
 }

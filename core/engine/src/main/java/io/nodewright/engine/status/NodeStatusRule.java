@@ -1,5 +1,7 @@
 package io.nodewright.engine.status;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+
 /// The status of a node: the first rule that applies.
 ///
 /// @param unreadable its record cannot be read
@@ -12,6 +14,8 @@ package io.nodewright.engine.status;
 /// @param timedOut an active package is timed out, or the drain is
 /// @param policyMissing the named policy does not exist
 /// @param begun it is a member and work has begun
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeStatusRule(
     boolean unreadable,
     boolean paused,

@@ -4,6 +4,7 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.names.Cursor;
 import io.nodewright.engine.rollout.BatchState;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +29,9 @@ import java.util.SortedMap;
 /// @param nodeBootIds boot id last handled
 /// @param configUpdates by package, the config keys that some node has yet to run or interrupt for
 /// @param compartments by name; their batch state is memory
+/// @param waits why nodes are held, most severe first
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record PublishedStatus(
     Status status,
     boolean present,
@@ -43,7 +47,8 @@ public record PublishedStatus(
     SortedMap<String, Integer> nodeOrder,
     SortedMap<String, String> nodeBootIds,
     SortedMap<String, List<String>> configUpdates,
-    SortedMap<String, CompartmentStatus> compartments) {
+    SortedMap<String, CompartmentStatus> compartments,
+    List<WaitSummary> waits) {
 
   /// Nothing stored yet.
   public static final PublishedStatus NONE =
@@ -74,11 +79,27 @@ public record PublishedStatus(
     nodeBootIds = ByName.copyOf(nodeBootIds);
     configUpdates = ByName.copyOf(configUpdates);
     compartments = ByName.copyOf(compartments);
+    waits = List.copyOf(waits);
   }
 
-  /// This status with other conditions.
-  public PublishedStatus withConditions(List<Condition> others) {
-    return new PublishedStatus(
+  /// A status from before `status.waits` existed. Its waits are parsed from `NodesHeld`.
+  public PublishedStatus(
+      Status status,
+      boolean present,
+      long observedGeneration,
+      SortedMap<String, Status> nodeStatus,
+      SortedMap<String, NodeState.Known> nodeState,
+      int nodesInProgress,
+      String completeNodes,
+      String packageList,
+      List<Condition> conditions,
+      SortedMap<String, Instant> nodePriority,
+      int nodeOrderOffset,
+      SortedMap<String, Integer> nodeOrder,
+      SortedMap<String, String> nodeBootIds,
+      SortedMap<String, List<String>> configUpdates,
+      SortedMap<String, CompartmentStatus> compartments) {
+    this(
         status,
         present,
         observedGeneration,
@@ -87,35 +108,26 @@ public record PublishedStatus(
         nodesInProgress,
         completeNodes,
         packageList,
-        others,
+        conditions,
         nodePriority,
         nodeOrderOffset,
         nodeOrder,
         nodeBootIds,
         configUpdates,
-        compartments);
+        compartments,
+        HeldMessageParser.parse(conditions));
+  }
+
+  /// This status with other conditions.
+  public PublishedStatus withConditions(List<Condition> others) {
+    return toBuilder().conditions(others).build();
   }
 
   PublishedStatus withNodeDetails(
       SortedMap<String, Status> statuses,
       SortedMap<String, NodeState.Known> states,
       SortedMap<String, String> bootIds) {
-    return new PublishedStatus(
-        status,
-        present,
-        observedGeneration,
-        statuses,
-        states,
-        nodesInProgress,
-        completeNodes,
-        packageList,
-        conditions,
-        nodePriority,
-        nodeOrderOffset,
-        nodeOrder,
-        bootIds,
-        configUpdates,
-        compartments);
+    return toBuilder().nodeStatus(statuses).nodeState(states).nodeBootIds(bootIds).build();
   }
 
   /// Whether per-node details were omitted for size. They can then be read from the Nodes.
@@ -167,4 +179,8 @@ public record PublishedStatus(
       int completed,
       int progressPercent,
       BatchState batch) {}
+
+  public PublishedStatusBuilder toBuilder() {
+    return PublishedStatusBuilder.builder(this);
+  }
 }

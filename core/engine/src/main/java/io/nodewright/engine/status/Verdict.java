@@ -1,5 +1,8 @@
 package io.nodewright.engine.status;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /// A wait reason: what a node, or a package on it, is doing or waiting for. Conditions, their
 /// events, the waiting-nodes metric and `explain` all render this value.
 ///
@@ -7,9 +10,9 @@ package io.nodewright.engine.status;
 /// @param packageName empty if it applies to the whole node
 /// @param message the cause, including the cluster's own message if there is one
 /// @param since when the wait began
-/// @param release the remedy; empty if none is needed
+/// @param remedy the remedy; empty if none is needed
 public record Verdict(
-    String node, String packageName, Reason reason, String message, Since since, String release) {
+    String node, String packageName, Reason reason, String message, Since since, String remedy) {
 
   /// A wait that follows from the spec, and so applies to all nodes.
   public static Verdict onAllNodes(String packageName, Reason reason, String cause, String remedy) {
@@ -20,7 +23,7 @@ public record Verdict(
   public Verdict on(String other) {
     return node.equals(other)
         ? this
-        : new Verdict(other, packageName, reason, message, since, release);
+        : new Verdict(other, packageName, reason, message, since, remedy);
   }
 
   /// How much attention a reason needs, in ascending order.
@@ -37,77 +40,131 @@ public record Verdict(
     FAILED
   }
 
+  /// What a wait depends on.
+  public enum Category {
+    /// The operator's own next step, or nothing.
+    PROGRESS,
+    /// Jobs and their pods.
+    STAGE,
+    /// Batches, budgets, other NodeWrights, or a pause.
+    SCHEDULING,
+    /// The cordon, and the pods and volumes that must leave.
+    DRAIN,
+    /// The spec and its config.
+    SPEC,
+    /// The Node's labels, taints and annotations.
+    NODE,
+    /// Permission from a MaintenancePolicy.
+    MAINTENANCE,
+    /// The node's own health checks.
+    HEALTH
+  }
+
+  /// Whether the nodes with a reason share one start time.
+  public enum Scope {
+    /// Each node's wait begins separately.
+    NODE,
+    /// The wait begins for all affected nodes at once.
+    ROLLOUT
+  }
+
   /// What a node or package is doing or waiting for.
   public enum Reason {
-    COMPLETE("Complete", Severity.NONE),
-    RUNNING("Running", Severity.NONE),
-    STARTING("Starting", Severity.NONE),
-    RETRYING("StageRetrying", Severity.BLOCKED),
-    TIMED_OUT("StageFailed", Severity.FAILED),
-    WAITS_FOR_BATCH("Batch", Severity.ROUTINE),
-    WAITS_FOR_ORDER("EarlierNodeWright", Severity.ROUTINE),
-    WAITS_FOR_DEPENDENCY("Dependency", Severity.ROUTINE),
-    WAITS_FOR_SERIAL_TURN("Serial", Severity.ROUTINE),
-    WAITS_FOR_JOB_TO_GO("JobTerminating", Severity.ROUTINE),
-    WAITS_FOR_CONFIG_MAP("ConfigMapPending", Severity.ROUTINE),
-    WAITS_FOR_WRITE("Recording", Severity.NONE),
-    WAITS_FOR_CORDON("Cordoning", Severity.NONE),
-    WAITS_FOR_PODS_TO_BE_SEEN("ListingPods", Severity.ROUTINE),
-    WAITS_FOR_PROTECTED_PODS("NonInterruptPodsRunning", Severity.HELD),
-    DRAINING("Draining", Severity.ROUTINE),
-    DRAIN_BLOCKED("DrainBlocked", Severity.BLOCKED),
-    DRAIN_TIMED_OUT("DrainTimeout", Severity.FAILED),
-    WAITS_FOR_INTERRUPT("Interrupt", Severity.ROUTINE),
-    CONFIG_CHANGE_HELD("ConfigHeld", Severity.ROUTINE),
-    CONFIG_CHANGE_OPENING("ConfigChanging", Severity.NONE),
+    COMPLETE("Complete", Severity.NONE, Category.PROGRESS),
+    RUNNING("Running", Severity.NONE, Category.PROGRESS),
+    STARTING("Starting", Severity.NONE, Category.PROGRESS),
+    RETRYING("StageRetrying", Severity.BLOCKED, Category.STAGE),
+    TIMED_OUT("StageFailed", Severity.FAILED, Category.STAGE),
+    WAITS_FOR_BATCH("Batch", Severity.ROUTINE, Category.SCHEDULING),
+    WAITS_FOR_ORDER("EarlierNodeWright", Severity.ROUTINE, Category.SCHEDULING),
+    WAITS_FOR_DEPENDENCY("Dependency", Severity.ROUTINE, Category.STAGE),
+    WAITS_FOR_SERIAL_TURN("Serial", Severity.ROUTINE, Category.STAGE),
+    WAITS_FOR_JOB_TO_GO("JobTerminating", Severity.ROUTINE, Category.STAGE),
+    WAITS_FOR_CONFIG_MAP("ConfigMapPending", Severity.ROUTINE, Category.SPEC),
+    WAITS_FOR_WRITE("Recording", Severity.NONE, Category.PROGRESS),
+    WAITS_FOR_CORDON("Cordoning", Severity.NONE, Category.DRAIN),
+    WAITS_FOR_PODS_TO_BE_SEEN("ListingPods", Severity.ROUTINE, Category.DRAIN),
+    WAITS_FOR_PROTECTED_PODS("NonInterruptPodsRunning", Severity.HELD, Category.DRAIN),
+    DRAINING("Draining", Severity.ROUTINE, Category.DRAIN),
+    DRAIN_BLOCKED("DrainBlocked", Severity.BLOCKED, Category.DRAIN),
+    DRAIN_TIMED_OUT("DrainTimeout", Severity.FAILED, Category.DRAIN),
+    WAITS_FOR_INTERRUPT("Interrupt", Severity.ROUTINE, Category.STAGE),
+    CONFIG_CHANGE_HELD("ConfigHeld", Severity.ROUTINE, Category.SPEC),
+    CONFIG_CHANGE_OPENING("ConfigChanging", Severity.NONE, Category.SPEC),
     /// No longer reported: an uninstall removes whichever version is installed.
-    UNINSTALL_SUPERSEDED("UninstallVersionChanged", Severity.BLOCKED),
-    RECORD_TOO_LARGE("NodeStateTooLarge", Severity.BLOCKED),
-    REBOOTED("Rebooted", Severity.ROUTINE),
-    WAITS_FOR_TAINT("Tainting", Severity.ROUTINE),
-    WAITS_FOR_OTHERS("RuntimeRequired", Severity.ROUTINE),
-    IGNORED("Ignored", Severity.HELD),
-    TAINTED("TaintNotTolerable", Severity.BLOCKED),
-    PAUSED("Paused", Severity.HELD),
-    DISABLED("Disabled", Severity.HELD),
-    POLICY_MISSING("DeploymentPolicyNotFound", Severity.BLOCKED),
-    STATE_UNREADABLE("NodeStateMalformed", Severity.BLOCKED),
-    NAME_TAKEN("NameConflict", Severity.BLOCKED),
-    REFUSED("RequestRejected", Severity.BLOCKED),
-    SPEC_UNUSABLE("InvalidSpec", Severity.BLOCKED),
-    BEING_DELETED("Deleting", Severity.ROUTINE),
-    BUDGET_EXHAUSTED("BudgetExhausted", Severity.HELD),
-    UNSUPPORTED_OS("NotLinux", Severity.NONE),
-    MIGRATION_HELD("MigrationHeld", Severity.BLOCKED),
-    ROLLOUT_STOPPED("RolloutStopped", Severity.HELD),
-    DEPENDENCY_UNINSTALLED("DependencyUninstalled", Severity.BLOCKED),
-    DEPENDENCY_MISSING("DependencyMissing", Severity.BLOCKED),
-    POD_PENDING("PodPending", Severity.ROUTINE),
-    POD_REJECTED("PodRejected", Severity.BLOCKED),
-    POD_STUCK_TERMINATING("PodStuckTerminating", Severity.BLOCKED),
-    LEFTOVER_POD("LeftoverPod", Severity.BLOCKED),
-    MAINTENANCE_SLOT("MaintenanceSlot", Severity.ROUTINE),
-    MAINTENANCE_WINDOW("MaintenanceWindow", Severity.HELD),
-    MAINTENANCE_BUDGET("MaintenanceBudget", Severity.HELD),
-    MAINTENANCE_TOPOLOGY("MaintenanceTopology", Severity.HELD),
-    MAINTENANCE_HEALTH("MaintenanceHealthCheck", Severity.HELD),
-    MAINTENANCE_POLICY_INVALID("InvalidMaintenancePolicy", Severity.BLOCKED),
-    THROTTLED("Throttled", Severity.ROUTINE),
-    MAINTENANCE_POLICY_UNREADABLE("MaintenancePolicyUnreadable", Severity.BLOCKED),
-    MAINTENANCE_CONTROL_PLANE("MaintenanceControlPlane", Severity.HELD),
-    HEALTH_CHECK_PENDING("HealthCheckPending", Severity.ROUTINE),
-    HEALTH_CHECK_FAILING("HealthCheckFailing", Severity.HELD),
-    HEALTH_CHECK_TIMED_OUT("HealthCheckTimeout", Severity.FAILED),
-    OTHER_NODE_UNHEALTHY("OtherNodeUnhealthy", Severity.HELD),
-    DRAIN_POSTPONED("DrainPostponed", Severity.HELD),
-    WAITS_FOR_VOLUMES("VolumesAttached", Severity.HELD);
+    UNINSTALL_SUPERSEDED("UninstallVersionChanged", Severity.BLOCKED, Category.SPEC),
+    RECORD_TOO_LARGE("NodeStateTooLarge", Severity.BLOCKED, Category.NODE),
+    REBOOTED("Rebooted", Severity.ROUTINE, Category.PROGRESS),
+    WAITS_FOR_TAINT("Tainting", Severity.ROUTINE, Category.NODE),
+    WAITS_FOR_OTHERS("RuntimeRequired", Severity.ROUTINE, Category.NODE),
+    IGNORED("Ignored", Severity.HELD, Category.NODE),
+    TAINTED("TaintNotTolerable", Severity.BLOCKED, Category.NODE),
+    PAUSED("Paused", Severity.HELD, Category.SCHEDULING, Scope.ROLLOUT),
+    DISABLED("Disabled", Severity.HELD, Category.SCHEDULING, Scope.ROLLOUT),
+    POLICY_MISSING("DeploymentPolicyNotFound", Severity.BLOCKED, Category.SPEC, Scope.ROLLOUT),
+    STATE_UNREADABLE("NodeStateMalformed", Severity.BLOCKED, Category.NODE),
+    NAME_TAKEN("NameConflict", Severity.BLOCKED, Category.STAGE),
+    REFUSED("RequestRejected", Severity.BLOCKED, Category.STAGE),
+    SPEC_UNUSABLE("InvalidSpec", Severity.BLOCKED, Category.SPEC, Scope.ROLLOUT),
+    BEING_DELETED("Deleting", Severity.ROUTINE, Category.PROGRESS),
+    BUDGET_EXHAUSTED("BudgetExhausted", Severity.HELD, Category.SCHEDULING, Scope.ROLLOUT),
+    UNSUPPORTED_OS("NotLinux", Severity.NONE, Category.NODE),
+    MIGRATION_HELD("MigrationHeld", Severity.BLOCKED, Category.SCHEDULING),
+    ROLLOUT_STOPPED("RolloutStopped", Severity.HELD, Category.SCHEDULING, Scope.ROLLOUT),
+    DEPENDENCY_UNINSTALLED("DependencyUninstalled", Severity.BLOCKED, Category.SPEC),
+    DEPENDENCY_MISSING("DependencyMissing", Severity.BLOCKED, Category.SPEC),
+    POD_PENDING("PodPending", Severity.ROUTINE, Category.STAGE),
+    POD_REJECTED("PodRejected", Severity.BLOCKED, Category.STAGE),
+    POD_STUCK_TERMINATING("PodStuckTerminating", Severity.BLOCKED, Category.DRAIN),
+    LEFTOVER_POD("LeftoverPod", Severity.BLOCKED, Category.STAGE),
+    MAINTENANCE_SLOT("MaintenanceSlot", Severity.ROUTINE, Category.MAINTENANCE),
+    MAINTENANCE_WINDOW("MaintenanceWindow", Severity.HELD, Category.MAINTENANCE, Scope.ROLLOUT),
+    MAINTENANCE_BUDGET("MaintenanceBudget", Severity.HELD, Category.MAINTENANCE, Scope.ROLLOUT),
+    MAINTENANCE_TOPOLOGY("MaintenanceTopology", Severity.HELD, Category.MAINTENANCE, Scope.ROLLOUT),
+    MAINTENANCE_HEALTH(
+        "MaintenanceHealthCheck", Severity.HELD, Category.MAINTENANCE, Scope.ROLLOUT),
+    MAINTENANCE_POLICY_INVALID(
+        "InvalidMaintenancePolicy", Severity.BLOCKED, Category.MAINTENANCE, Scope.ROLLOUT),
+    THROTTLED("Throttled", Severity.ROUTINE, Category.SCHEDULING),
+    MAINTENANCE_POLICY_UNREADABLE(
+        "MaintenancePolicyUnreadable", Severity.BLOCKED, Category.MAINTENANCE, Scope.ROLLOUT),
+    MAINTENANCE_CONTROL_PLANE(
+        "MaintenanceControlPlane", Severity.HELD, Category.MAINTENANCE, Scope.ROLLOUT),
+    HEALTH_CHECK_PENDING("HealthCheckPending", Severity.ROUTINE, Category.HEALTH),
+    HEALTH_CHECK_FAILING("HealthCheckFailing", Severity.HELD, Category.HEALTH),
+    HEALTH_CHECK_TIMED_OUT("HealthCheckTimeout", Severity.FAILED, Category.HEALTH),
+    OTHER_NODE_UNHEALTHY("OtherNodeUnhealthy", Severity.HELD, Category.MAINTENANCE),
+    DRAIN_POSTPONED("DrainPostponed", Severity.HELD, Category.MAINTENANCE),
+    WAITS_FOR_VOLUMES("VolumesAttached", Severity.HELD, Category.DRAIN);
 
     private final String word;
     private final Severity severity;
 
-    Reason(String word, Severity severity) {
+    private final Category category;
+    private final Scope scope;
+
+    Reason(String word, Severity severity, Category category) {
+      this(word, severity, category, Scope.NODE);
+    }
+
+    Reason(String word, Severity severity, Category category, Scope scope) {
       this.word = word;
       this.severity = severity;
+      this.category = category;
+      this.scope = scope;
+    }
+
+    /// The reason with this [#word]; empty if this version does not know it.
+    public static Optional<Reason> of(String word) {
+      return Stream.of(values()).filter(each -> each.word.equals(word)).findFirst();
+    }
+
+    public Category category() {
+      return category;
+    }
+
+    public Scope scope() {
+      return scope;
     }
 
     /// The name in conditions, events and metrics.
@@ -119,5 +176,11 @@ public record Verdict(
     public Severity severity() {
       return severity;
     }
+  }
+
+  /// @deprecated use [#remedy]
+  @Deprecated
+  public String release() {
+    return remedy();
   }
 }

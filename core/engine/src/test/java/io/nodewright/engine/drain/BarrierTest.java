@@ -29,14 +29,13 @@ class BarrierTest {
   void holding(String rule, LabelSelector selector, PodBuilder pod, boolean holds) {
     assertEquals(
         holds ? List.of(pod.build().ref()) : List.of(),
-        Barrier.holding(selector, List.of(pod.build())));
+        ProtectedPods.holding(selector, List.of(pod.build())));
   }
 
   static Stream<Arguments> rows() {
     return Stream.of(
         arguments("a protected pod holds", PROTECTED, training(), true),
-        arguments(
-            "an empty selector protects none", LabelSelector.EVERYTHING, training(), false),
+        arguments("an empty selector protects none", LabelSelector.EVERYTHING, training(), false),
         arguments("a finished pod does not hold", PROTECTED, training().finished(), false),
         arguments("a terminating one does", PROTECTED, training().terminating(), true),
         arguments("another pod does not", PROTECTED, aPod("web"), false),

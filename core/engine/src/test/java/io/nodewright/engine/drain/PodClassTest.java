@@ -33,8 +33,7 @@ class PodClassTest {
 
   static Stream<Arguments> rows() {
     return Stream.of(
-        arguments(
-            "a finished pod does not count", aPod("a").finished().bare(), GENTLE, IGNORED),
+        arguments("a finished pod does not count", aPod("a").finished().bare(), GENTLE, IGNORED),
         arguments("a mirror pod stays", aPod("a").mirror().bare(), GENTLE, IGNORED),
         arguments(
             "a pod that tolerates everything is neither evicted nor waited for",
@@ -65,11 +64,7 @@ class PodClassTest {
             NORMAL,
             EVICTED),
         arguments("a DaemonSet pod stays", aPod("a").daemonSet(), NORMAL, IGNORED),
-        arguments(
-            "also while it terminates",
-            aPod("a").daemonSet().terminating(),
-            NORMAL,
-            IGNORED),
+        arguments("also while it terminates", aPod("a").daemonSet().terminating(), NORMAL, IGNORED),
         arguments(
             "without ignoreDaemonSets a DaemonSet pod is classed by the later rows",
             aPod("a").daemonSet(),
@@ -93,10 +88,7 @@ class PodClassTest {
             blocks("EmptyDirData", "pod has an emptyDir volume")),
         arguments("an emptyDir is no matter by default", aPod("a").emptyDir(), NORMAL, EVICTED),
         arguments(
-            "with disableEviction a pod is deleted past its budget",
-            aPod("a"),
-            DELETES,
-            DELETED),
+            "with disableEviction a pod is deleted past its budget", aPod("a"), DELETES, DELETED),
         arguments("any other pod is evicted", aPod("a"), NORMAL, EVICTED),
         arguments(
             "a pod in kube-system is evicted like any other",

@@ -4,7 +4,6 @@ import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.nodewright.engine.JobFactsBuilder;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Attempt.ContainerState;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -50,9 +49,7 @@ class InterruptJobTest {
         arguments("a running container is never ended", job(3, 3, RUNNING), goesOn),
         arguments("whatever its count", job(3, 5, RUNNING), goesOn),
         arguments(
-            "the fourth failed run ends it",
-            job(3, 3, BACK_OFF),
-            new RestartVerdict.Spent(3)),
+            "the fourth failed run ends it", job(3, 3, BACK_OFF), new RestartVerdict.Spent(3)),
         arguments("also while it is ended", job(3, 3, ENDED), new RestartVerdict.Spent(3)),
         arguments(
             "restarts that were no failures spend it too",
@@ -82,7 +79,7 @@ class InterruptJobTest {
     entries.putAll(result.put());
     entries.keySet().removeAll(result.remove());
     assertEquals(after, shown(entries));
-    assertEquals(failedForGood, result.failedForGood());
+    assertEquals(failedForGood, result.failedPermanently());
   }
 
   static Stream<Arguments> results() {
@@ -167,16 +164,13 @@ class InterruptJobTest {
   }
 
   private static JobFacts job(int allowance, int restarts, ContainerState state) {
-    return new JobFactsBuilder(
-            new JobKey("nw", A, Stage.INTERRUPT, "n1"),
-            "job",
-            "job-uid",
+    return JobFacts.builder(new JobKey("nw", A, Stage.INTERRUPT, "n1"), "job", "job-uid", NOW)
+        .template(
             JobTemplate.of(
                 aPackage("a", "1.0.0").build(),
                 Stage.INTERRUPT,
                 "example/agent:7",
-                new TreeSet<>()),
-            NOW)
+                new TreeSet<>()))
         .ownerUid("uid-nw")
         .covers(new TreeSet<>(List.of(A, B)))
         .restartAllowance(allowance)
@@ -201,11 +195,11 @@ class InterruptJobTest {
   }
 
   private static JobFacts of(JobFacts job, Stage stage) {
-    return new JobFactsBuilder(job).key(new JobKey("nw", A, stage, "n1")).build();
+    return job.toBuilder().key(new JobKey("nw", A, stage, "n1")).build();
   }
 
   private static JobFacts with(JobFacts job, JobPhase phase, boolean limitExceeded) {
-    return new JobFactsBuilder(job).phase(phase).restartLimitExceeded(limitExceeded).build();
+    return job.toBuilder().phase(phase).restartLimitExceeded(limitExceeded).build();
   }
 
   /// `a interrupt/in_progress owed, b …`

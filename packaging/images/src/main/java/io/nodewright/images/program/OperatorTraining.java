@@ -1,5 +1,4 @@
 package io.nodewright.images.program;
-import java.util.Optional;
 
 import io.nodewright.images.process.Folders;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -25,7 +25,7 @@ final class OperatorTraining implements Program.Training {
   public void run(List<String> java) throws IOException {
     Path folder = Files.createTempDirectory("nodewright-operator");
     try (TrainingApiServer server = new TrainingApiServer(_ -> Optional.empty())) {
-Path kubeconfig = Files.writeString(folder.resolve("kubeconfig"), server.tokenKubeconfig());
+      Path kubeconfig = Files.writeString(folder.resolve("kubeconfig"), server.tokenKubeconfig());
       String probe = "127.0.0.1:" + freePort();
       Path log = folder.resolve("log");
       Map<String, String> environment = new TreeMap<>();

@@ -1,12 +1,14 @@
 package io.nodewright.images.program;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.stream.IntStream;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.stream.Collectors;
 
-/// Runs the plugin's AOT training against a fake cluster with one NodeWright. `tools/dist.sh` calls it.
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Runs the plugin's AOT training against a fake cluster with one NodeWright. `tools/dist.sh` calls
+/// it.
 public final class PluginTraining {
 
   private static final int NODES = 500;
@@ -43,11 +45,22 @@ public final class PluginTraining {
 
   private static Optional<String> object(String path) {
     return switch (path) {
-      case "/apis" -> Optional.of("{\"kind\":\"APIGroupList\",\"groups\":[{\"name\":\"nodewright.nvidia.com\"}]}");
+      case "/apis" ->
+          Optional.of(
+              "{\"kind\":\"APIGroupList\",\"groups\":[{\"name\":\"nodewright.nvidia.com\"}]}");
       case "/apis/nodewright.nvidia.com/v1alpha1/nodewrights/tune" -> Optional.of(NODEWRIGHT);
-      case "/apis/nodewright.nvidia.com/v1alpha1/nodewrights" -> Optional.of(TrainingApiServer.list(NODEWRIGHT));
-      case "/api/v1/nodes" -> Optional.of(TrainingApiServer.list(IntStream.range(0, NODES).mapToObj(i -> node("node-" + i)).collect(Collectors.joining(","))));
-      default -> path.startsWith(NODE_PATH) ? Optional.of(node(path.substring(NODE_PATH.length()))) : Optional.empty();
+      case "/apis/nodewright.nvidia.com/v1alpha1/nodewrights" ->
+          Optional.of(TrainingApiServer.list(NODEWRIGHT));
+      case "/api/v1/nodes" ->
+          Optional.of(
+              TrainingApiServer.list(
+                  IntStream.range(0, NODES)
+                      .mapToObj(i -> node("node-" + i))
+                      .collect(Collectors.joining(","))));
+      default ->
+          path.startsWith(NODE_PATH)
+              ? Optional.of(node(path.substring(NODE_PATH.length())))
+              : Optional.empty();
     };
   }
 

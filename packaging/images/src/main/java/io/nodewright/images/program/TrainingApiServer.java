@@ -1,22 +1,21 @@
 package io.nodewright.images.program;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.net.InetAddress;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.List;
 import java.util.concurrent.Executors;
-import java.net.InetSocketAddress;
-import java.io.IOException;
-import tools.jackson.databind.node.ObjectNode;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import java.util.zip.GZIPOutputStream;
-
-import java.security.KeyPair;
 import java.util.function.Function;
+import java.util.zip.GZIPOutputStream;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A fake API server for AOT training. Unless it is given objects, lists are empty and objects are
 /// not found. Watches stay silent, and writes succeed without being stored.
@@ -51,7 +50,9 @@ final class TrainingApiServer implements AutoCloseable {
 
   /// A kubeconfig with a client certificate, as most people have.
   String certificateKubeconfig() throws IOException {
-    return kubeconfig("client-certificate-data: %s, client-key-data: %s".formatted(certificate.certificateData(), certificate.keyData()));
+    return kubeconfig(
+        "client-certificate-data: %s, client-key-data: %s"
+            .formatted(certificate.certificateData(), certificate.keyData()));
   }
 
   private String kubeconfig(String credentials) throws IOException {
@@ -133,7 +134,8 @@ final class TrainingApiServer implements AutoCloseable {
     }
     byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
     exchange.sendResponseHeaders(status, gzip ? 0 : bytes.length);
-    try (OutputStream out = gzip ? new GZIPOutputStream(exchange.getResponseBody()) : exchange.getResponseBody()) {
+    try (OutputStream out =
+        gzip ? new GZIPOutputStream(exchange.getResponseBody()) : exchange.getResponseBody()) {
       out.write(bytes);
     }
   }

@@ -1,19 +1,10 @@
 package io.nodewright.images.program;
-import java.security.GeneralSecurityException;
-import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
@@ -24,12 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
-import java.util.concurrent.Executors;
-import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -38,10 +26,9 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
-import org.bouncycastle.util.io.pem.PemWriter;
-import org.bouncycastle.operator.OperatorCreationException;
 
 /// A self-signed certificate for both ends of a connection to the [TrainingApiServer].
 record TrainingCertificate(KeyPair keys, X509Certificate certificate) {
@@ -55,10 +42,21 @@ record TrainingCertificate(KeyPair keys, X509Certificate certificate) {
       KeyPair keys = generator.generateKeyPair();
       X500Name name = new X500Name("CN=training");
       Instant now = Instant.now();
-      var signed = new JcaX509v3CertificateBuilder(name, BigInteger.ONE, Date.from(now.minus(Duration.ofHours(1))), Date.from(now.plus(Duration.ofHours(1))), name, keys.getPublic())
-          .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1")))
-          .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
-      return new TrainingCertificate(keys, new JcaX509CertificateConverter().getCertificate(signed));
+      var signed =
+          new JcaX509v3CertificateBuilder(
+                  name,
+                  BigInteger.ONE,
+                  Date.from(now.minus(Duration.ofHours(1))),
+                  Date.from(now.plus(Duration.ofHours(1))),
+                  name,
+                  keys.getPublic())
+              .addExtension(
+                  Extension.subjectAlternativeName,
+                  false,
+                  new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1")))
+              .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
+      return new TrainingCertificate(
+          keys, new JcaX509CertificateConverter().getCertificate(signed));
     } catch (GeneralSecurityException | OperatorCreationException e) {
       throw new IOException("cannot generate a certificate for AOT training", e);
     }
@@ -68,8 +66,10 @@ record TrainingCertificate(KeyPair keys, X509Certificate certificate) {
     try {
       KeyStore store = KeyStore.getInstance("PKCS12");
       store.load(null, null);
-      store.setKeyEntry("training", keys.getPrivate(), PASSWORD, new X509Certificate[] {certificate});
-      KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      store.setKeyEntry(
+          "training", keys.getPrivate(), PASSWORD, new X509Certificate[] {certificate});
+      KeyManagerFactory managers =
+          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       managers.init(store, PASSWORD);
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(managers.getKeyManagers(), null, null);
@@ -85,8 +85,12 @@ record TrainingCertificate(KeyPair keys, X509Certificate certificate) {
 
   /// The key in SEC 1 form, as Kubernetes' tools write it.
   String keyData() throws IOException {
-    var key = new org.bouncycastle.asn1.sec.ECPrivateKey(256, ((ECPrivateKey) keys.getPrivate()).getS(),
-        SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded()).getPublicKeyData(), SECObjectIdentifiers.secp256r1);
+    var key =
+        new org.bouncycastle.asn1.sec.ECPrivateKey(
+            256,
+            ((ECPrivateKey) keys.getPrivate()).getS(),
+            SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded()).getPublicKeyData(),
+            SECObjectIdentifiers.secp256r1);
     return base64Pem(new PemObject("EC PRIVATE KEY", key.getEncoded()));
   }
 

@@ -1,6 +1,6 @@
 package io.nodewright.bench.rollout;
 
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.process.Commands;
@@ -79,7 +79,7 @@ final class OperatorRun {
     options.add("-XX:MaxRAM=" + memoryLimit + "m");
     options.add(
         "-XX:ActiveProcessorCount=" + Math.min(cpus, Runtime.getRuntime().availableProcessors()));
-    options.addAll(Absent.list(scenario.jvmOptions));
+    options.addAll(NullDefaults.list(scenario.jvmOptions));
     return options;
   }
 

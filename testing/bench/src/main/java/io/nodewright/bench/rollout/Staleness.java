@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class Staleness {
                       && each.getStatus().equals("False"))
           .forEach(each -> times.add(Instant.parse(each.getLastTransitionTime())));
       options.setContinue(page.getMetadata().getContinue());
-    } while (!Absent.text(options.getContinue()).isEmpty());
+    } while (!NullDefaults.text(options.getContinue()).isEmpty());
     return times.stream().sorted().toList();
   }
 }

@@ -100,6 +100,9 @@ public final class ImageStore {
   /// Puts in the image of an OCI layout, as `skopeo copy … oci:FOLDER` writes it.
   ///
   /// @throws IOException when the layout is damaged or has no image for this kind of computer
+  ///
+  /// @deprecated the sandbox no longer needs OCI layouts; use [#addFiles]
+  @Deprecated
   public void addOciLayout(String reference, Path layout) throws IOException {
     Path root = newLayer();
     OciLayout.Unpacked unpacked = new OciLayout(layout).unpack(root);

@@ -3,7 +3,7 @@ package io.nodewright.simulation.controller;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Deletion;
@@ -76,7 +76,7 @@ public final class Disruptions {
     condition.setReason(reason);
     condition.setMessage(message);
     condition.setLastTransitionTime(Times.text(now));
-    List<PodCondition> conditions = new ArrayList<>(Absent.list(from.getConditions()));
+    List<PodCondition> conditions = new ArrayList<>(NullDefaults.list(from.getConditions()));
     conditions.removeIf(each -> TYPE.equals(each.getType()));
     conditions.add(condition);
     status.setConditions(conditions);

@@ -2,7 +2,7 @@ package io.nodewright.simulation.controller;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
@@ -169,7 +169,7 @@ public final class GarbageCollector {
                     .anyMatch(
                         reference ->
                             reference.getUid().equals(owner.getUid())
-                                && Absent.flag(reference.getBlockOwnerDeletion(), false)))
+                                && NullDefaults.flag(reference.getBlockOwnerDeletion(), false)))
         .orElse(false);
   }
 
@@ -229,7 +229,7 @@ public final class GarbageCollector {
     // Owners of workloads are no objects here: they are always there.
     return object == null
         ? List.of()
-        : Absent.list(object.getMetadata().getOwnerReferences()).stream()
+        : NullDefaults.list(object.getMetadata().getOwnerReferences()).stream()
             .filter(each -> !"apps/v1".equals(each.getApiVersion()))
             .toList();
   }

@@ -3,7 +3,7 @@ package io.nodewright.simulation.controller;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class JobConditions {
   }
 
   static Optional<JobCondition> find(JobStatus status, String type) {
-    return Absent.list(status.getConditions()).stream()
+    return NullDefaults.list(status.getConditions()).stream()
         .filter(each -> type.equals(each.getType()))
         .findFirst();
   }
@@ -70,7 +70,7 @@ final class JobConditions {
     }
     JobCondition next = condition(type, reason, message, now);
     next.setStatus(word);
-    List<JobCondition> all = new ArrayList<>(Absent.list(status.getConditions()));
+    List<JobCondition> all = new ArrayList<>(NullDefaults.list(status.getConditions()));
     before.ifPresent(all::remove);
     all.add(next);
     status.setConditions(all);

@@ -3,7 +3,7 @@ package io.nodewright.simulation.controller;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.server.ApiClient;
@@ -185,7 +185,7 @@ public final class JobController {
   }
 
   static Optional<OwnerReference> controller(Pod pod) {
-    return Absent.list(pod.getMetadata().getOwnerReferences()).stream()
+    return NullDefaults.list(pod.getMetadata().getOwnerReferences()).stream()
         .filter(each -> Boolean.TRUE.equals(each.getController()))
         .filter(each -> "Job".equals(each.getKind()))
         .findFirst();

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +25,11 @@ final class JobPods {
     meta.setNamespace(job.getMetadata().getNamespace());
     ObjectMeta template = job.getSpec().getTemplate().getMetadata();
     Map<String, String> labels =
-        new LinkedHashMap<>(template == null ? Map.of() : Absent.map(template.getLabels()));
+        new LinkedHashMap<>(template == null ? Map.of() : NullDefaults.map(template.getLabels()));
     labels.put("batch.kubernetes.io/controller-uid", job.getMetadata().getUid());
     labels.put("batch.kubernetes.io/job-name", job.getMetadata().getName());
     meta.setLabels(labels);
-    meta.setAnnotations(template == null ? Map.of() : Absent.map(template.getAnnotations()));
+    meta.setAnnotations(template == null ? Map.of() : NullDefaults.map(template.getAnnotations()));
     meta.setFinalizers(List.of(JobController.TRACKING));
     meta.setOwnerReferences(List.of(reference(job)));
     Pod pod = new Pod();

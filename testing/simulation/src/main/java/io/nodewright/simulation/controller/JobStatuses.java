@@ -1,7 +1,7 @@
 package io.nodewright.simulation.controller;
 
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +33,12 @@ final class JobStatuses {
   static List<String> uncountedSucceeded(JobStatus status) {
     return status.getUncountedTerminatedPods() == null
         ? new ArrayList<>()
-        : new ArrayList<>(Absent.list(status.getUncountedTerminatedPods().getSucceeded()));
+        : new ArrayList<>(NullDefaults.list(status.getUncountedTerminatedPods().getSucceeded()));
   }
 
   static List<String> uncountedFailed(JobStatus status) {
     return status.getUncountedTerminatedPods() == null
         ? new ArrayList<>()
-        : new ArrayList<>(Absent.list(status.getUncountedTerminatedPods().getFailed()));
+        : new ArrayList<>(NullDefaults.list(status.getUncountedTerminatedPods().getFailed()));
   }
 }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
@@ -102,7 +102,7 @@ final class JobSync {
   }
 
   private Optional<JobCondition> success() {
-    return tally.succeeded() < Absent.number(spec.getCompletions(), 1)
+    return tally.succeeded() < NullDefaults.number(spec.getCompletions(), 1)
         ? Optional.empty()
         : Optional.of(
             JobConditions.condition(
@@ -119,9 +119,9 @@ final class JobSync {
         suspended()
             ? 0
             : Math.clamp(
-                Absent.number(spec.getCompletions(), 1) - tally.succeeded(),
+                NullDefaults.number(spec.getCompletions(), 1) - tally.succeeded(),
                 0,
-                Absent.number(spec.getParallelism(), 1));
+                NullDefaults.number(spec.getParallelism(), 1));
     if (active.size() > wanted) {
       List<Pod> surplus = active.subList(wanted, active.size());
       surplus.forEach(writes::release);
@@ -209,7 +209,7 @@ final class JobSync {
   }
 
   private void append(JobCondition condition) {
-    List<JobCondition> all = new ArrayList<>(Absent.list(status.getConditions()));
+    List<JobCondition> all = new ArrayList<>(NullDefaults.list(status.getConditions()));
     all.add(condition);
     status.setConditions(all);
     flush = true;
@@ -238,7 +238,7 @@ final class JobSync {
   }
 
   private boolean suspended() {
-    return Absent.flag(spec.getSuspend(), false);
+    return NullDefaults.flag(spec.getSuspend(), false);
   }
 
   private String name() {

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.UncountedTerminatedPods;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.Metadata;
 import java.util.List;
 
@@ -31,7 +31,7 @@ final class JobTally {
   /// Pods that succeeded, counted, noted or new.
   int succeeded() {
     int news = (int) pods.stream().filter(this::isNew).filter(PodOutcomes::succeeded).count();
-    return Absent.number(status.getSucceeded(), 0) + news + notedSucceeded.size();
+    return NullDefaults.number(status.getSucceeded(), 0) + news + notedSucceeded.size();
   }
 
   /// Pods that failed and are not ignored, counted, noted or new.
@@ -43,7 +43,7 @@ final class JobTally {
                 .filter(each -> PodOutcomes.failed(each, job))
                 .filter(each -> !PodOutcomes.ignored(each, job))
                 .count();
-    return Absent.number(status.getFailed(), 0) + news + notedFailed.size();
+    return NullDefaults.number(status.getFailed(), 0) + news + notedFailed.size();
   }
 
   /// The back-off with new failures, also those that are ignored.
@@ -97,10 +97,10 @@ final class JobTally {
     int succeeded = released(notedSucceeded, held);
     int failed = released(notedFailed, held);
     if (succeeded > 0) {
-      status.setSucceeded(Absent.number(status.getSucceeded(), 0) + succeeded);
+      status.setSucceeded(NullDefaults.number(status.getSucceeded(), 0) + succeeded);
     }
     if (failed > 0) {
-      status.setFailed(Absent.number(status.getFailed(), 0) + failed);
+      status.setFailed(NullDefaults.number(status.getFailed(), 0) + failed);
     }
     return succeeded + failed > 0;
   }

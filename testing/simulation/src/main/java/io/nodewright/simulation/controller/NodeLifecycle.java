@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.Taint;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiServer;
@@ -81,7 +81,7 @@ public final class NodeLifecycle {
   private Node unknown(Node node) {
     NodeStatus status = Specs.copy(node.getStatus());
     List<NodeCondition> conditions = new ArrayList<>();
-    for (NodeCondition each : Absent.list(status.getConditions())) {
+    for (NodeCondition each : NullDefaults.list(status.getConditions())) {
       if ("Ready".equals(each.getType())) {
         NodeCondition unknown = new NodeCondition();
         unknown.setType("Ready");
@@ -102,7 +102,7 @@ public final class NodeLifecycle {
 
   private Node tainted(Node node, boolean lost) {
     NodeSpec spec = Specs.copy(node.getSpec() == null ? new NodeSpec() : node.getSpec());
-    List<Taint> taints = new ArrayList<>(Absent.list(spec.getTaints()));
+    List<Taint> taints = new ArrayList<>(NullDefaults.list(spec.getTaints()));
     taints.removeIf(each -> UNREACHABLE.equals(each.getKey()));
     if (lost) {
       taints.add(taint("NoSchedule"));
@@ -123,13 +123,13 @@ public final class NodeLifecycle {
 
   private static boolean tainted(Node node) {
     return node.getSpec() != null
-        && Absent.list(node.getSpec().getTaints()).stream()
+        && NullDefaults.list(node.getSpec().getTaints()).stream()
             .anyMatch(each -> UNREACHABLE.equals(each.getKey()));
   }
 
   private static boolean ready(Node node) {
     return node.getStatus() != null
-        && Absent.list(node.getStatus().getConditions()).stream()
+        && NullDefaults.list(node.getStatus().getConditions()).stream()
             .anyMatch(each -> "Ready".equals(each.getType()) && "True".equals(each.getStatus()));
   }
 }

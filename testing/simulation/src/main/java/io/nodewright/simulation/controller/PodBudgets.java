@@ -1,7 +1,7 @@
 package io.nodewright.simulation.controller;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiFailure;
 import io.nodewright.simulation.server.ApiServer;
@@ -138,7 +138,7 @@ public final class PodBudgets implements Evictor {
   /// Whether a Pod counts as healthy.
   public static boolean ready(Pod pod) {
     return ran(pod)
-        && Absent.list(pod.getStatus().getConditions()).stream()
+        && NullDefaults.list(pod.getStatus().getConditions()).stream()
             .anyMatch(each -> "Ready".equals(each.getType()) && "True".equals(each.getStatus()));
   }
 
@@ -147,6 +147,6 @@ public final class PodBudgets implements Evictor {
   }
 
   private static String app(Pod pod) {
-    return Absent.text(Absent.map(pod.getMetadata().getLabels()).get(APP));
+    return NullDefaults.text(NullDefaults.map(pod.getMetadata().getLabels()).get(APP));
   }
 }

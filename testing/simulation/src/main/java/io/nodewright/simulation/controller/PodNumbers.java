@@ -2,7 +2,7 @@ package io.nodewright.simulation.controller;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.List;
 
 /// How many Pods of a Job are doing what.
@@ -28,7 +28,7 @@ record PodNumbers(int active, int ready, int terminating) {
   /// @return whether that changed it
   boolean writeTo(JobStatus status) {
     boolean changed =
-        Absent.number(status.getActive(), 0) != active
+        NullDefaults.number(status.getActive(), 0) != active
             || !Integer.valueOf(ready).equals(status.getReady())
             || !Integer.valueOf(terminating).equals(status.getTerminating());
     status.setActive(active == 0 ? null : active);

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyOnPodConditionsPattern;
 import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyRule;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.server.Metadata;
 import java.time.Instant;
@@ -86,21 +86,22 @@ final class PodOutcomes {
   /// How often its containers were started again, all together.
   static int restarts(Pod pod) {
     int restarts = 0;
-    for (ContainerStatus each : Absent.list(status(pod).getInitContainerStatuses())) {
-      restarts += Absent.number(each.getRestartCount(), 0);
+    for (ContainerStatus each : NullDefaults.list(status(pod).getInitContainerStatuses())) {
+      restarts += NullDefaults.number(each.getRestartCount(), 0);
     }
-    for (ContainerStatus each : Absent.list(status(pod).getContainerStatuses())) {
-      restarts += Absent.number(each.getRestartCount(), 0);
+    for (ContainerStatus each : NullDefaults.list(status(pod).getContainerStatuses())) {
+      restarts += NullDefaults.number(each.getRestartCount(), 0);
     }
     return restarts;
   }
 
   static String phase(Pod pod) {
-    return Absent.text(status(pod).getPhase());
+    return NullDefaults.text(status(pod).getPhase());
   }
 
   private static boolean matches(Pod pod, PodFailurePolicyRule rule) {
-    for (PodFailurePolicyOnPodConditionsPattern pattern : Absent.list(rule.getOnPodConditions())) {
+    for (PodFailurePolicyOnPodConditionsPattern pattern :
+        NullDefaults.list(rule.getOnPodConditions())) {
       boolean holds =
           condition(pod, pattern.getType())
               .map(each -> pattern.getStatus().equals(each.getStatus()))
@@ -114,7 +115,7 @@ final class PodOutcomes {
 
   private static Optional<Instant> ofContainers(List<ContainerStatus> statuses) {
     Instant latest = Instant.MIN;
-    for (ContainerStatus each : Absent.list(statuses)) {
+    for (ContainerStatus each : NullDefaults.list(statuses)) {
       ContainerStateTerminated ended =
           each.getState() == null ? null : each.getState().getTerminated();
       Optional<Instant> at = ended == null ? Optional.empty() : Times.parse(ended.getFinishedAt());
@@ -133,7 +134,7 @@ final class PodOutcomes {
   }
 
   private static Optional<PodCondition> condition(Pod pod, String type) {
-    return Absent.list(status(pod).getConditions()).stream()
+    return NullDefaults.list(status(pod).getConditions()).stream()
         .filter(each -> type.equals(each.getType()))
         .findFirst();
   }

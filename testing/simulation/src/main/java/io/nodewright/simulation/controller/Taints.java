@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.Toleration;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class Taints {
   private static List<Taint> evicting(Node node) {
     List<Taint> taints = new ArrayList<>();
     if (node.getSpec() != null) {
-      Absent.list(node.getSpec().getTaints()).stream()
+      NullDefaults.list(node.getSpec().getTaints()).stream()
           .filter(each -> NO_EXECUTE.equals(each.getEffect()))
           .forEach(taints::add);
     }
@@ -54,14 +54,14 @@ public final class Taints {
   }
 
   private static List<Toleration> matching(Taint taint, Pod pod) {
-    return Absent.list(pod.getSpec().getTolerations()).stream()
+    return NullDefaults.list(pod.getSpec().getTolerations()).stream()
         .filter(each -> matches(taint, each))
         .toList();
   }
 
   private static boolean matches(Taint taint, Toleration toleration) {
-    String effect = Absent.text(toleration.getEffect());
-    String key = Absent.text(toleration.getKey());
+    String effect = NullDefaults.text(toleration.getEffect());
+    String key = NullDefaults.text(toleration.getKey());
     if (!effect.isEmpty() && !effect.equals(taint.getEffect())) {
       return false;
     }
@@ -69,6 +69,6 @@ public final class Taints {
       return false;
     }
     return "Exists".equals(toleration.getOperator())
-        || Absent.text(toleration.getValue()).equals(Absent.text(taint.getValue()));
+        || NullDefaults.text(toleration.getValue()).equals(NullDefaults.text(taint.getValue()));
   }
 }

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiFailure;
@@ -94,8 +94,8 @@ public final class Workloads {
 
   private boolean beingDrained(Pod pod) {
     return server
-        .get(Kind.NODE, Absent.text(pod.getSpec().getNodeName()))
-        .map(node -> Absent.map(node.getMetadata().getAnnotations()))
+        .get(Kind.NODE, NullDefaults.text(pod.getSpec().getNodeName()))
+        .map(node -> NullDefaults.map(node.getMetadata().getAnnotations()))
         .filter(all -> all.keySet().stream().anyMatch(key -> key.startsWith(Keys.drainStart(""))))
         .isPresent();
   }
@@ -262,11 +262,11 @@ public final class Workloads {
   private static boolean takesPods(Node node) {
     return node.getSpec() == null
         || (!Boolean.TRUE.equals(node.getSpec().getUnschedulable())
-            && Absent.list(node.getSpec().getTaints()).stream()
+            && NullDefaults.list(node.getSpec().getTaints()).stream()
                 .allMatch(taint -> "PreferNoSchedule".equals(taint.getEffect())));
   }
 
   private static String app(Pod pod) {
-    return Absent.text(Absent.map(pod.getMetadata().getLabels()).get(PodBudgets.APP));
+    return NullDefaults.text(NullDefaults.map(pod.getMetadata().getLabels()).get(PodBudgets.APP));
   }
 }

@@ -2,7 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.Map;
@@ -24,15 +24,15 @@ final class AllowanceSpent implements Invariant {
         || !(change.after() instanceof Job after)) {
       return;
     }
-    Map<String, String> now = Absent.map(after.getMetadata().getAnnotations());
+    Map<String, String> now = NullDefaults.map(after.getMetadata().getAnnotations());
     String count = now.get(Keys.RESTART_LIMIT_EXCEEDED);
     if (count == null
-        || Absent.map(before.getMetadata().getAnnotations())
+        || NullDefaults.map(before.getMetadata().getAnnotations())
             .containsKey(Keys.RESTART_LIMIT_EXCEEDED)) {
       return;
     }
     findings.checked(id());
-    String allowance = Absent.text(now.get(Keys.RESTART_ALLOWANCE));
+    String allowance = NullDefaults.text(now.get(Keys.RESTART_ALLOWANCE));
     if (allowance.isEmpty() || Integer.parseInt(count) < Integer.parseInt(allowance)) {
       findings.violated(
           id(),

@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.node.HealthLabel;
 import io.nodewright.simulation.server.Change;
 import java.util.HashSet;
@@ -56,7 +56,7 @@ final class BegunWork {
   }
 
   private static boolean cordons(Node node, Place place) {
-    return Absent.map(node.getMetadata().getAnnotations())
+    return NullDefaults.map(node.getMetadata().getAnnotations())
         .containsKey(Keys.cordon(place.nodeWright()));
   }
 
@@ -72,6 +72,6 @@ final class BegunWork {
     String name = node.getMetadata().getName();
     return workedOn.contains(new Place(nodeWright, name))
         && failed.contains(name)
-        && Absent.map(node.getMetadata().getAnnotations()).containsKey(Keys.UNVERIFIED);
+        && NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.UNVERIFIED);
   }
 }

@@ -7,7 +7,7 @@ import io.nodewright.api.maintenance.MaintenancePolicies;
 import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.lifecycle.JobKey;
@@ -56,9 +56,9 @@ final class Budget implements Invariant {
         || Objects.equals(before.getStatus(), after.getStatus())) {
       return;
     }
-    Map<String, String> members = Absent.map(status(after).nodePriority());
+    Map<String, String> members = NullDefaults.map(status(after).nodePriority());
     Map<String, String> old =
-        before.getStatus() == null ? Map.of() : Absent.map(before.getStatus().nodePriority());
+        before.getStatus() == null ? Map.of() : NullDefaults.map(before.getStatus().nodePriority());
     NodeWrightView view = moment.state().nodeWrights().get(change.name());
     if (view == null || old.keySet().containsAll(members.keySet())) {
       return;
@@ -100,7 +100,8 @@ final class Budget implements Invariant {
       return;
     }
     // What a person changed a moment ago may have been counted otherwise.
-    if (!moment.knewLatest("DeploymentPolicy", Absent.text(after.getSpec().deploymentPolicy()))
+    if (!moment.knewLatest(
+            "DeploymentPolicy", NullDefaults.text(after.getSpec().deploymentPolicy()))
         || anyNodeTouched(moment)
         || compartments.unknown()) {
       return;
@@ -139,7 +140,8 @@ final class Budget implements Invariant {
         || new NodeViews()
             .of(node).verifications().values().stream()
                 .anyMatch(each -> each.awaitedBy(view.name()))
-        || Absent.map(node.getMetadata().getAnnotations()).containsKey(Keys.cordon(view.name()))
+        || NullDefaults.map(node.getMetadata().getAnnotations())
+            .containsKey(Keys.cordon(view.name()))
         || state.jobs().stream()
             .anyMatch(
                 job ->
@@ -188,7 +190,10 @@ final class Budget implements Invariant {
         .map(MaintenancePolicies::view)
         .filter(
             policy ->
-                policy.spec().nodeSelector().matches(Absent.map(node.getMetadata().getLabels())))
+                policy
+                    .spec()
+                    .nodeSelector()
+                    .matches(NullDefaults.map(node.getMetadata().getLabels())))
         .map(policy -> policy.status().slots().get(node.getMetadata().getName()))
         .anyMatch(
             slot ->
@@ -222,7 +227,7 @@ final class Budget implements Invariant {
   /// status says so only a write later, and as long as that stands. By the operator's clock, which
   /// may be ahead.
   private boolean drainTimedOut(Moment moment, NodeWrightView view, Node node) {
-    Map<String, String> annotations = Absent.map(node.getMetadata().getAnnotations());
+    Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
     String began = annotations.get(Keys.drainStart(view.name()));
     if (began == null) {
       return false;

@@ -7,7 +7,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
 import io.nodewright.api.node.RolloutRecords;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -167,7 +167,8 @@ public final class ClusterState {
 
   /// What a node records for a NodeWright.
   NodeState record(Node node, String nodeWright) {
-    String text = Absent.map(node.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));
+    String text =
+        NullDefaults.map(node.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));
     return text == null ? NodeState.EMPTY : records.computeIfAbsent(text, NodeStates::read);
   }
 
@@ -188,14 +189,14 @@ public final class ClusterState {
   /// Whether a node is new and has to be gated before anything is done there.
   boolean heldOut(Node node) {
     return untouched(node)
-        && Absent.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
+        && NullDefaults.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
             .noneMatch(Gates::gates)
         && nodeWrights.values().stream().anyMatch(each -> gatesNew(each) && selects(each, node));
   }
 
   /// Whether a node carries no annotation of ours.
   static boolean untouched(Node node) {
-    return Absent.map(node.getMetadata().getAnnotations()).keySet().stream()
+    return NullDefaults.map(node.getMetadata().getAnnotations()).keySet().stream()
         .noneMatch(key -> key.startsWith(Keys.PREFIX));
   }
 
@@ -213,10 +214,10 @@ public final class ClusterState {
     Optional<NodeWright> stored = server.get(Kind.NODEWRIGHT, nodeWright.name());
     return stored.isPresent()
         && (stored.get().getSpec().nodeSelectors() == null
-            || Absent.map(node.getMetadata().getLabels())
+            || NullDefaults.map(node.getMetadata().getLabels())
                 .entrySet()
                 .containsAll(
-                    Absent.map(stored.get().getSpec().nodeSelectors().getMatchLabels())
+                    NullDefaults.map(stored.get().getSpec().nodeSelectors().getMatchLabels())
                         .entrySet()));
   }
 
@@ -240,7 +241,7 @@ public final class ClusterState {
   /// Whether a reset has left the package on the host.
   private boolean remembered(PackageSpec spec, Node node, NodeWrightView nodeWright) {
     String text =
-        Absent.map(node.getMetadata().getAnnotations()).get(Keys.managed(nodeWright.name()));
+        NullDefaults.map(node.getMetadata().getAnnotations()).get(Keys.managed(nodeWright.name()));
     return text != null
         && recorded(spec, NodeState.entriesOf(records.computeIfAbsent(text, NodeStates::read)));
   }
@@ -316,7 +317,7 @@ public final class ClusterState {
     String name = change.name();
     set(
         Fact.ignored(name),
-        Keys.TRUE.equals(Absent.map(after.getMetadata().getLabels()).get(Keys.IGNORE)),
+        Keys.TRUE.equals(NullDefaults.map(after.getMetadata().getLabels()).get(Keys.IGNORE)),
         change.at());
     set(
         Fact.tainted(name),
@@ -351,7 +352,7 @@ public final class ClusterState {
   }
 
   private static boolean hasTaint(Node node, String prefix) {
-    return Absent.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
+    return NullDefaults.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
         .anyMatch(taint -> taint.getKey().startsWith(prefix));
   }
 
@@ -466,7 +467,7 @@ public final class ClusterState {
 
   static RolloutRecord rollout(Node node, String nodeWright) {
     return RolloutRecords.read(
-        Absent.map(node.getMetadata().getAnnotations())
+        NullDefaults.map(node.getMetadata().getAnnotations())
             .getOrDefault(Keys.rollout(nodeWright), "{}"));
   }
 
@@ -475,12 +476,12 @@ public final class ClusterState {
     return object instanceof Node node
             && node.getStatus() != null
             && node.getStatus().getNodeInfo() != null
-        ? Absent.text(node.getStatus().getNodeInfo().getBootID())
+        ? NullDefaults.text(node.getStatus().getNodeInfo().getBootID())
         : "";
   }
 
   /// Name of an object's NodeWright by its label; empty for none.
   public static String nodeWrightOf(HasMetadata object) {
-    return Absent.text(Absent.map(object.getMetadata().getLabels()).get(Keys.NAME));
+    return NullDefaults.text(NullDefaults.map(object.getMetadata().getLabels()).get(Keys.NAME));
   }
 }

@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.nodewright.api.job.ConfigMapViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.ConfigChecksum;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.StageState;
@@ -37,7 +37,7 @@ final class ConfigEditsWait implements Invariant {
     if (!Moment.byOperator(change)
         || !(change.before() instanceof ConfigMap before)
         || !(change.after() instanceof ConfigMap after)
-        || Absent.map(before.getData()).equals(Absent.map(after.getData()))) {
+        || NullDefaults.map(before.getData()).equals(NullDefaults.map(after.getData()))) {
       return;
     }
     ConfigMapView map = ConfigMapViews.ofPackage(before).orElse(null);

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
 import io.nodewright.api.node.ScaleDownGuards;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -63,14 +63,14 @@ public final class Convergence {
   /// nobody keeps shut.
   private Optional<String> missing(Node node) {
     String name = node.getMetadata().getName();
-    Map<String, String> annotations = Absent.map(node.getMetadata().getAnnotations());
+    Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
     if (annotations.keySet().stream().anyMatch(key -> key.startsWith(Keys.cordon("")))) {
       return Optional.of(name + " is still cordoned by us");
     }
     if (ScaleDownGuards.KEYS.stream().anyMatch(annotations::containsKey)) {
       return Optional.of(name + " is still protected from scale-down");
     }
-    Map<String, String> labels = Absent.map(node.getMetadata().getLabels());
+    Map<String, String> labels = NullDefaults.map(node.getMetadata().getLabels());
     boolean selected =
         state.nodeWrights().values().stream()
             .anyMatch(each -> !each.disabled() && state.selects(each, node));
@@ -91,7 +91,7 @@ public final class Convergence {
       return Optional.of(name + " is new and not gated");
     }
     boolean gated =
-        Absent.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
+        NullDefaults.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
             .anyMatch(Gates::gates);
     return gated
             && (asked
@@ -144,7 +144,7 @@ public final class Convergence {
           state
               .server()
               .get(Kind.CONFIG_MAP, Names.packageConfigMap(nodeWright.name(), spec.ref()));
-      if (map.isEmpty() || !Absent.map(map.get().getData()).equals(spec.configMap())) {
+      if (map.isEmpty() || !NullDefaults.map(map.get().getData()).equals(spec.configMap())) {
         return Optional.of("config of %s is not delivered".formatted(spec.ref()));
       }
     }

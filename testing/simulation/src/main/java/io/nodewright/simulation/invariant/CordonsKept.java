@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
 import io.nodewright.api.value.Durations;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.operator.Writer;
 import io.nodewright.simulation.server.Change;
@@ -119,7 +119,7 @@ final class CordonsKept implements Invariant {
 
   private static Map<String, String> annotations(@Nullable HasMetadata node) {
     return Optional.ofNullable(node)
-        .map(each -> Absent.map(each.getMetadata().getAnnotations()))
+        .map(each -> NullDefaults.map(each.getMetadata().getAnnotations()))
         .orElse(Map.of());
   }
 }

@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
@@ -91,7 +91,7 @@ final class CordonsWithinBudget implements Invariant {
   }
 
   private static boolean annotated(Node node, String key) {
-    return Absent.map(node.getMetadata().getAnnotations()).containsKey(key);
+    return NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(key);
   }
 
   private static String name(Node node) {

@@ -47,6 +47,6 @@ final class Dag implements Invariant {
   private static boolean begins(EntryChange entry) {
     Stage stage = entry.after().getFirst().stage();
     boolean sentBack = !entry.created() && !stage.after(entry.before().getFirst().stage());
-    return !stage.inUninstallLane() && !sentBack;
+    return !stage.isUninstall() && !sentBack;
   }
 }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.operator.WriteOrigin;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
@@ -154,7 +154,7 @@ final class DecidedOn implements Invariant {
   }
 
   private static Map<String, String> annotations(@Nullable HasMetadata node) {
-    return node == null ? Map.of() : Absent.map(node.getMetadata().getAnnotations());
+    return node == null ? Map.of() : NullDefaults.map(node.getMetadata().getAnnotations());
   }
 
   private record Last(Instant at, String who) {}

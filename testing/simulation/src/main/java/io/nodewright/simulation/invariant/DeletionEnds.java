@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
@@ -48,7 +48,7 @@ final class DeletionEnds implements Invariant {
 
   private static boolean finalized(@Nullable HasMetadata object) {
     return object != null
-        && Absent.list(object.getMetadata().getFinalizers()).contains(Keys.FINALIZER);
+        && NullDefaults.list(object.getMetadata().getFinalizers()).contains(Keys.FINALIZER);
   }
 
   private void check(Moment moment, NodeWrightView nodeWright, Node node, Findings findings) {
@@ -73,8 +73,8 @@ final class DeletionEnds implements Invariant {
             Keys.drainBlocked(name),
             Keys.rebooted(name),
             Keys.cordon(name))) {
-      if (Absent.map(node.getMetadata().getAnnotations()).containsKey(key)
-          || Absent.map(node.getMetadata().getLabels()).containsKey(key)) {
+      if (NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(key)
+          || NullDefaults.map(node.getMetadata().getLabels()).containsKey(key)) {
         findings.violated(
             id(),
             moment.at(),

@@ -2,7 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -78,11 +78,11 @@ final class DrainsEndWithWindow implements Invariant {
   }
 
   private static boolean cordoned(Node node) {
-    return UncordonAlone.held(Absent.map(node.getMetadata().getAnnotations()));
+    return UncordonAlone.held(NullDefaults.map(node.getMetadata().getAnnotations()));
   }
 
   private boolean governed(Node node) {
-    String zone = Absent.map(node.getMetadata().getLabels()).getOrDefault("zone", "");
+    String zone = NullDefaults.map(node.getMetadata().getLabels()).getOrDefault("zone", "");
     return !exempt.contains(node.getMetadata().getName())
         && maintenance.limits().stream().anyMatch(limit -> limit.selects(zone));
   }

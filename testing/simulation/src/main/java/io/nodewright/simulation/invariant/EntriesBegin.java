@@ -2,7 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.Stage;
@@ -40,7 +40,7 @@ final class EntriesBegin implements Invariant {
   /// The node was reset, or the version was being replaced by one that is now uninstalled.
   private static boolean remembered(Moment moment, EntryChange entry) {
     String managed =
-        Absent.map(entry.node().getMetadata().getAnnotations())
+        NullDefaults.map(entry.node().getMetadata().getAnnotations())
             .getOrDefault(Keys.managed(entry.nodeWright()), "{}");
     return NodeState.entriesOf(NodeStates.read(managed)).containsKey(entry.ref())
         || moment.state().entries(entry.node(), entry.nodeWright()).values().stream()

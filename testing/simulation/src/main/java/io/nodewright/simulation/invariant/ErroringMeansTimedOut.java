@@ -2,7 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.operator.Writer;
@@ -33,8 +33,8 @@ final class ErroringMeansTimedOut implements Invariant {
       return;
     }
     String key = Keys.status(nodeWright.get());
-    Map<String, String> old = Absent.map(before.getMetadata().getAnnotations());
-    Map<String, String> now = Absent.map(after.getMetadata().getAnnotations());
+    Map<String, String> old = NullDefaults.map(before.getMetadata().getAnnotations());
+    Map<String, String> now = NullDefaults.map(after.getMetadata().getAnnotations());
     if (!ERRORING.equals(now.get(key)) || ERRORING.equals(old.get(key))) {
       return;
     }

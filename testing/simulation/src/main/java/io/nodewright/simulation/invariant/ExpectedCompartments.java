@@ -13,7 +13,7 @@ import io.nodewright.api.v1alpha1.LinearStrategy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.PolicyBudget;
 import io.nodewright.api.v1alpha1.PolicyStrategy;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Kind;
 import java.util.Comparator;
@@ -42,7 +42,7 @@ final class ExpectedCompartments {
   ExpectedCompartments(ClusterState state, NodeWright of, NodeWright decidedOn) {
     this.of = of;
     this.decidedOn = decidedOn;
-    String name = Absent.text(of.getSpec().deploymentPolicy());
+    String name = NullDefaults.text(of.getSpec().deploymentPolicy());
     this.policy =
         name.isEmpty()
             ? Optional.empty()
@@ -50,8 +50,8 @@ final class ExpectedCompartments {
     this.unknown = policy.isEmpty() && !name.isEmpty();
     policy.ifPresent(
         spec ->
-            Absent.list(spec.compartments())
-                .forEach(each -> named.put(Absent.text(each.name()), each)));
+            NullDefaults.list(spec.compartments())
+                .forEach(each -> named.put(NullDefaults.text(each.name()), each)));
     NodeWrightView view = state.nodeWrights().get(of.getMetadata().getName());
     if (view != null) {
       assign(state.selected(view));
@@ -112,10 +112,10 @@ final class ExpectedCompartments {
     CompartmentStatus status =
         of.getStatus() == null
             ? null
-            : Absent.map(of.getStatus().compartmentStatuses()).get(compartment);
+            : NullDefaults.map(of.getStatus().compartmentStatuses()).get(compartment);
     BatchStatus batch = status == null ? null : status.batchState();
     int last = batch == null ? 0 : number(batch.lastBatchSize(), 0);
-    boolean failed = batch != null && Absent.flag(batch.lastBatchFailed(), false);
+    boolean failed = batch != null && NullDefaults.flag(batch.lastBatchFailed(), false);
     int progress = population == 0 ? 100 : (population - unprocessed) * 100 / population;
     if (strategy.fixed() != null) {
       return number(strategy.fixed().initialBatch(), 1);
@@ -153,7 +153,7 @@ final class ExpectedCompartments {
             .sorted(
                 Comparator.comparingInt((Compartment each) -> risk(each.strategy()))
                     .thenComparingInt(each -> ceilings.getOrDefault(each.name(), 0))
-                    .thenComparing(each -> Absent.text(each.name())))
+                    .thenComparing(each -> NullDefaults.text(each.name())))
             .toList();
     for (Node node : nodes) {
       String name = node.getMetadata().getName();
@@ -164,7 +164,7 @@ final class ExpectedCompartments {
                   () ->
                       ranked.stream()
                           .filter(each -> matches(each, node))
-                          .map(each -> Absent.text(each.name()))
+                          .map(each -> NullDefaults.text(each.name()))
                           .findFirst())
               .orElse(DEFAULT));
     }
@@ -174,13 +174,13 @@ final class ExpectedCompartments {
   private Optional<String> batchOf(String node) {
     return decidedOn.getStatus() == null
         ? Optional.empty()
-        : Absent.map(decidedOn.getStatus().compartmentStatuses()).entrySet().stream()
+        : NullDefaults.map(decidedOn.getStatus().compartmentStatuses()).entrySet().stream()
             .filter(each -> each.getKey().equals(DEFAULT) || named.containsKey(each.getKey()))
             .filter(each -> !withoutStrategy(each.getKey()))
             .filter(
                 each ->
                     each.getValue().batchState() != null
-                        && Absent.list(each.getValue().batchState().currentBatchNodes())
+                        && NullDefaults.list(each.getValue().batchState().currentBatchNodes())
                             .contains(node))
             .map(Map.Entry::getKey)
             .findFirst();
@@ -190,9 +190,9 @@ final class ExpectedCompartments {
   private static boolean matches(Compartment compartment, Node node) {
     LabelSelector selector = compartment.selector();
     return selector != null
-        && Absent.map(node.getMetadata().getLabels())
+        && NullDefaults.map(node.getMetadata().getLabels())
             .entrySet()
-            .containsAll(Absent.map(selector.getMatchLabels()).entrySet());
+            .containsAll(NullDefaults.map(selector.getMatchLabels()).entrySet());
   }
 
   private static int risk(@Nullable PolicyStrategy strategy) {

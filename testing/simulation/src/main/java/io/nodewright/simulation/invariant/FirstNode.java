@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
@@ -108,7 +108,7 @@ final class FirstNode implements Invariant {
     PackageRollouts rollouts =
         packages.computeIfAbsent(
             new Installation(key.nodeWright(), key.ref().name()), _ -> new PackageRollouts());
-    if (key.stage().inUninstallLane()) {
+    if (key.stage().isUninstall()) {
       rollouts.uninstalling(key.node(), moment.at());
       return;
     }
@@ -142,7 +142,7 @@ final class FirstNode implements Invariant {
 
   static int order(Job job) {
     return job.getSpec().getTemplate().getSpec().getInitContainers().stream()
-        .flatMap(container -> Absent.list(container.getEnv()).stream())
+        .flatMap(container -> NullDefaults.list(container.getEnv()).stream())
         .filter(variable -> variable.getName().equals("SKYHOOK_NODE_ORDER"))
         .map(variable -> Integer.valueOf(variable.getValue()))
         .findFirst()

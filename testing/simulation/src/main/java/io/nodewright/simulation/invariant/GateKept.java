@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
@@ -84,7 +84,8 @@ final class GateKept implements Invariant {
     }
     boolean unsure = moment.mayBeUnknown(moment.state().nodeWrightWent());
     // A taint that the operator added goes with the last NodeWright that needs it.
-    boolean ours = Absent.map(node.getMetadata().getAnnotations()).containsKey(Keys.OWN_TAINT);
+    boolean ours =
+        NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.OWN_TAINT);
     boolean asked = false;
     for (NodeWrightView each : moment.state().nodeWrights().values()) {
       if (!moment.knewLatest("NodeWright", each.name())) {
@@ -126,7 +127,7 @@ final class GateKept implements Invariant {
     if (!gates(after).contains(Gates.CONFIGURED)) {
       return Optional.of("the taint is not the one that is configured");
     }
-    if (!Absent.map(after.getMetadata().getAnnotations())
+    if (!NullDefaults.map(after.getMetadata().getAnnotations())
         .containsKey(Keys.autoTaint(Gates.CONFIGURED.getKey()))) {
       return Optional.of("there is no mark of that");
     }
@@ -162,7 +163,7 @@ final class GateKept implements Invariant {
   }
 
   private static List<Taint> gates(Node node) {
-    return Absent.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
+    return NullDefaults.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
         .filter(Gates::gates)
         .toList();
   }

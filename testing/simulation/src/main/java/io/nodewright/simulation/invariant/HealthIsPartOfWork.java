@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.node.HealthLabel;
@@ -108,7 +108,7 @@ final class HealthIsPartOfWork implements Invariant {
   }
 
   private static Map<String, String> annotations(Node node) {
-    return Absent.map(node.getMetadata().getAnnotations());
+    return NullDefaults.map(node.getMetadata().getAnnotations());
   }
 
   private void violated(Moment moment, Findings findings, Node node, String what) {

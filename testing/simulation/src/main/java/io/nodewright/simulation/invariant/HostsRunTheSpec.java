@@ -2,7 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
@@ -49,7 +49,7 @@ final class HostsRunTheSpec implements Invariant {
       String id, String claim, Moment moment, NodeWrightView view, Findings findings) {
     for (Node node : moment.state().nodes().values()) {
       boolean selected =
-          view.spec().nodeSelector().matches(Absent.map(node.getMetadata().getLabels()));
+          view.spec().nodeSelector().matches(NullDefaults.map(node.getMetadata().getLabels()));
       if (selected && moment.knewLatest("Node", node.getMetadata().getName())) {
         findings.checked(id);
         for (String difference : audit.differences(view, node)) {

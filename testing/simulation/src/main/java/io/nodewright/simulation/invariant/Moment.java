@@ -59,7 +59,7 @@ record Moment(Instant at, ClusterState state, Instant decidedAt, Duration lag, D
   Optional<JobFacts> releasedJob(Change<?> change) {
     if (change.before() instanceof Job before && change.after() instanceof Job after) {
       boolean was = state.views().job(before).filter(JobFacts::suspended).isPresent();
-      return state.views().job(after).filter(job -> was && job.atWork());
+      return state.views().job(after).filter(job -> was && job.active());
     }
     return createdJob(change);
   }

@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.HashMap;
@@ -50,7 +50,7 @@ final class NoOldAttempt implements Invariant {
     for (Pod pod : moment.state().server().list(Kind.POD)) {
       boolean over = pod.getStatus() != null && OVER.contains(pod.getStatus().getPhase());
       if (!over
-          && Absent.list(pod.getMetadata().getOwnerReferences()).stream()
+          && NullDefaults.list(pod.getMetadata().getOwnerReferences()).stream()
               .map(OwnerReference::getUid)
               .anyMatch(earlier::contains)) {
         findings.violated(

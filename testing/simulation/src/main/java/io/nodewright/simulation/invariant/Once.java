@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
@@ -55,7 +55,8 @@ final class Once implements Invariant {
         && !Moment.byOperator(change)
         && (change.before() == null ? change.after() : change.before()) instanceof ConfigMap map) {
       String name =
-          Absent.text(Absent.map(map.getMetadata().getAnnotations()).get(Keys.PACKAGE_NAME));
+          NullDefaults.text(
+              NullDefaults.map(map.getMetadata().getAnnotations()).get(Keys.PACKAGE_NAME));
       causes.put(ofPackage(ClusterState.nodeWrightOf(map), name), moment.at());
     }
   }
@@ -126,10 +127,10 @@ final class Once implements Invariant {
     // Who deletes a Job that is not recorded, or takes its mark, makes its stage run again.
     if (!Moment.byOperator(change) && change.before() instanceof Job before) {
       boolean hadMark =
-          Absent.map(before.getMetadata().getAnnotations()).containsKey(Keys.STATE_RECORDED);
+          NullDefaults.map(before.getMetadata().getAnnotations()).containsKey(Keys.STATE_RECORDED);
       boolean hasMark =
           change.after() != null
-              && Absent.map(change.after().getMetadata().getAnnotations())
+              && NullDefaults.map(change.after().getMetadata().getAnnotations())
                   .containsKey(Keys.STATE_RECORDED);
       boolean byPerson = change.who().equals("person");
       if (byPerson && ((deleted && !hadMark) || (hadMark && !hasMark && !deleted))) {
@@ -187,7 +188,7 @@ final class Once implements Invariant {
 
   private static Map<String, String> annotations(
       io.fabric8.kubernetes.api.model.@org.jspecify.annotations.Nullable HasMetadata node) {
-    return node == null ? Map.of() : Absent.map(node.getMetadata().getAnnotations());
+    return node == null ? Map.of() : NullDefaults.map(node.getMetadata().getAnnotations());
   }
 
   private static String ofPackage(String nodeWright, String name) {

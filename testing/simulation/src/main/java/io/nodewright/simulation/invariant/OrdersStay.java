@@ -80,7 +80,7 @@ final class OrdersStay implements Invariant {
   }
 
   private void checkJob(Moment moment, JobKey key, Job job, Findings findings) {
-    if (key.stage().inUninstallLane()
+    if (key.stage().isUninstall()
         || key.stage().isInterrupt()
         || !moment.knewLatest("Node", key.node())
         || !moment.state().nodes().containsKey(key.node())) {

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.ScaleDownGuards;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.operator.Writer;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
@@ -39,15 +39,15 @@ final class OthersKeys implements Invariant {
     check(
         moment,
         nodeWright.get(),
-        Absent.map(before.getMetadata().getAnnotations()),
-        Absent.map(after.getMetadata().getAnnotations()),
+        NullDefaults.map(before.getMetadata().getAnnotations()),
+        NullDefaults.map(after.getMetadata().getAnnotations()),
         change.name(),
         findings);
     check(
         moment,
         nodeWright.get(),
-        Absent.map(before.getMetadata().getLabels()),
-        Absent.map(after.getMetadata().getLabels()),
+        NullDefaults.map(before.getMetadata().getLabels()),
+        NullDefaults.map(after.getMetadata().getLabels()),
         change.name(),
         findings);
     if (!Objects.equals(ofOthers(before), ofOthers(after))) {
@@ -64,7 +64,7 @@ final class OthersKeys implements Invariant {
     NodeSpec spec = Specs.copy(node.getSpec());
     spec.setUnschedulable(null);
     spec.setTaints(
-        Absent.list(spec.getTaints()).stream().filter(taint -> !Gates.gates(taint)).toList());
+        NullDefaults.list(spec.getTaints()).stream().filter(taint -> !Gates.gates(taint)).toList());
     return spec;
   }
 

@@ -2,7 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.scenario.Maintenance;
 import io.nodewright.simulation.scenario.UserAction;
 import java.util.Map;
@@ -18,18 +18,18 @@ record PolicyNode(
     boolean controlPlane) {
 
   static PolicyNode of(Node node) {
-    Map<String, String> labels = Absent.map(node.getMetadata().getLabels());
+    Map<String, String> labels = NullDefaults.map(node.getMetadata().getLabels());
     return new PolicyNode(
         labels.getOrDefault("zone", ""),
         node.getStatus() != null
-            && Absent.list(node.getStatus().getConditions()).stream()
+            && NullDefaults.list(node.getStatus().getConditions()).stream()
                 .anyMatch(
                     each -> each.getType().equals("Ready") && each.getStatus().equals("True")),
         UncordonAlone.cordoned(node),
         node.getSpec() != null
-            && Absent.list(node.getSpec().getTaints()).stream()
+            && NullDefaults.list(node.getSpec().getTaints()).stream()
                 .anyMatch(each -> each.getKey().equals(UserAction.TaintForRemoval.KEY)),
-        Absent.map(node.getMetadata().getAnnotations()).keySet().stream()
+        NullDefaults.map(node.getMetadata().getAnnotations()).keySet().stream()
             .anyMatch(key -> key.startsWith(Keys.cordon(""))),
         labels.containsKey(Keys.IGNORE),
         labels.containsKey("node-role.kubernetes.io/control-plane"));

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeViews;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
@@ -90,7 +90,7 @@ final class ReadsItsWrites implements Invariant {
   /// The slot allocator writes `unverified` beside the reconciles, as another process would.
   private static Map<String, String> reconciled(HasMetadata node) {
     Map<String, String> annotations =
-        new HashMap<>(Absent.map(node.getMetadata().getAnnotations()));
+        new HashMap<>(NullDefaults.map(node.getMetadata().getAnnotations()));
     annotations.remove(Keys.UNVERIFIED);
     return annotations;
   }

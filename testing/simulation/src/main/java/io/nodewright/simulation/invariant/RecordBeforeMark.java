@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.JobPhase;
@@ -58,6 +58,6 @@ final class RecordBeforeMark implements Invariant {
   }
 
   private static boolean marked(HasMetadata job) {
-    return Absent.map(job.getMetadata().getAnnotations()).containsKey(Keys.STATE_RECORDED);
+    return NullDefaults.map(job.getMetadata().getAnnotations()).containsKey(Keys.STATE_RECORDED);
   }
 }

@@ -2,7 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 
@@ -26,7 +26,7 @@ final class Size implements Invariant {
     if (change.kind() == Kind.NODE && change.after() instanceof Node node) {
       findings.checked(id());
       int size =
-          Absent.map(node.getMetadata().getAnnotations()).entrySet().stream()
+          NullDefaults.map(node.getMetadata().getAnnotations()).entrySet().stream()
               .mapToInt(each -> each.getKey().length() + each.getValue().length())
               .sum();
       if (size > ANNOTATIONS) {
@@ -38,8 +38,8 @@ final class Size implements Invariant {
         && nodeWright.getStatus() != null) {
       findings.checked(id());
       int longest =
-          Absent.list(nodeWright.getStatus().conditions()).stream()
-              .mapToInt(each -> Absent.text(each.getMessage()).length())
+          NullDefaults.list(nodeWright.getStatus().conditions()).stream()
+              .mapToInt(each -> NullDefaults.text(each.getMessage()).length())
               .max()
               .orElse(0);
       if (longest > LONGEST_LIST) {

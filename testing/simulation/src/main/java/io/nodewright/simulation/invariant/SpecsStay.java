@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.HashMap;
@@ -34,8 +34,8 @@ final class SpecsStay implements Invariant {
           Objects.equals(before.getSpec(), after.getSpec())
               && Objects.equals(
                   before.getMetadata().getGeneration(), after.getMetadata().getGeneration())
-              && Absent.map(before.getMetadata().getLabels())
-                  .equals(Absent.map(after.getMetadata().getLabels()))
+              && NullDefaults.map(before.getMetadata().getLabels())
+                  .equals(NullDefaults.map(after.getMetadata().getLabels()))
               && ofOthers(before).equals(ofOthers(after));
       if (!same) {
         findings.violated(
@@ -48,7 +48,7 @@ final class SpecsStay implements Invariant {
 
   private static Map<String, String> ofOthers(HasMetadata object) {
     Map<String, String> annotations =
-        new HashMap<>(Absent.map(object.getMetadata().getAnnotations()));
+        new HashMap<>(NullDefaults.map(object.getMetadata().getAnnotations()));
     annotations.remove(Keys.OPERATOR_VERSION);
     annotations.remove(Keys.STOPPED_COMPARTMENTS);
     return annotations;

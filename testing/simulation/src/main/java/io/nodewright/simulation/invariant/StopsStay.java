@@ -7,7 +7,7 @@ import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.DeploymentPolicyOptions;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ final class StopsStay implements Invariant {
     for (String compartment : now) {
       stops.putIfAbsent(
           uid + " " + compartment,
-          new Stop(VersionsSeen.of(after), Absent.text(after.getSpec().deploymentPolicy())));
+          new Stop(VersionsSeen.of(after), NullDefaults.text(after.getSpec().deploymentPolicy())));
     }
   }
 
@@ -72,7 +72,7 @@ final class StopsStay implements Invariant {
     boolean sure =
         !compartments.unknown()
             && moment.knewLatest(
-                "DeploymentPolicy", Absent.text(after.getSpec().deploymentPolicy()));
+                "DeploymentPolicy", NullDefaults.text(after.getSpec().deploymentPolicy()));
     for (String each : old) {
       if (!now.contains(each) && sure && !deleted && !mayGoOn(moment, compartments, each, after)) {
         findings.violated(
@@ -113,7 +113,7 @@ final class StopsStay implements Invariant {
       SortedSet<String> stopped,
       Findings findings) {
     List<String> messages =
-        Absent.list(status.conditions()).stream()
+        NullDefaults.list(status.conditions()).stream()
             .filter(each -> CONDITION.equals(each.getType()) && "True".equals(each.getStatus()))
             .map(Condition::getMessage)
             .toList();
@@ -135,7 +135,7 @@ final class StopsStay implements Invariant {
       Moment moment, ExpectedCompartments compartments, String compartment, NodeWright after) {
     Stop stop = stops.get(after.getMetadata().getUid() + " " + compartment);
     if (stop == null
-        || !stop.policy.equals(Absent.text(after.getSpec().deploymentPolicy()))
+        || !stop.policy.equals(NullDefaults.text(after.getSpec().deploymentPolicy()))
         || !compartments.names().contains(compartment)
         || compartments.withoutStrategy(compartment)) {
       return true;
@@ -149,14 +149,14 @@ final class StopsStay implements Invariant {
     if (options != null && options.resetBatchStateOnCompletion() != null) {
       return options.resetBatchStateOnCompletion();
     }
-    String policy = Absent.text(of.getSpec().deploymentPolicy());
+    String policy = NullDefaults.text(of.getSpec().deploymentPolicy());
     return policy.isEmpty()
         || moment
             .state()
             .server()
             .get(Kind.DEPLOYMENT_POLICY, policy)
             .map(DeploymentPolicy::getSpec)
-            .map(spec -> Absent.flag(spec.resetBatchStateOnCompletion(), true))
+            .map(spec -> NullDefaults.flag(spec.resetBatchStateOnCompletion(), true))
             .orElse(true);
   }
 
@@ -171,15 +171,15 @@ final class StopsStay implements Invariant {
   private static List<String> currentMembers(
       @Nullable NodeWrightStatus status, String compartment) {
     BatchStatus batch = batch(status, compartment);
-    return batch == null ? List.of() : Absent.list(batch.currentBatchNodes());
+    return batch == null ? List.of() : NullDefaults.list(batch.currentBatchNodes());
   }
 
   private static SortedSet<String> stopped(@Nullable NodeWrightStatus status) {
     SortedSet<String> stopped = new TreeSet<>();
     if (status != null) {
-      for (String each : Absent.map(status.compartmentStatuses()).keySet()) {
+      for (String each : NullDefaults.map(status.compartmentStatuses()).keySet()) {
         BatchStatus batch = batch(status, each);
-        if (batch != null && Absent.flag(batch.shouldStop(), false)) {
+        if (batch != null && NullDefaults.flag(batch.shouldStop(), false)) {
           stopped.add(each);
         }
       }
@@ -190,7 +190,7 @@ final class StopsStay implements Invariant {
   private static @Nullable BatchStatus batch(
       @Nullable NodeWrightStatus status, String compartment) {
     CompartmentStatus found =
-        status == null ? null : Absent.map(status.compartmentStatuses()).get(compartment);
+        status == null ? null : NullDefaults.map(status.compartmentStatuses()).get(compartment);
     return found == null ? null : found.batchState();
   }
 

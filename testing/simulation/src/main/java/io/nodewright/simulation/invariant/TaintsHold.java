@@ -2,7 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.List;
@@ -44,7 +44,7 @@ final class TaintsHold implements Invariant {
             .server()
             .get(Kind.NODEWRIGHT, nodeWright)
             .map(NodeWright::getSpec)
-            .map(spec -> Absent.list(spec.additionalTolerations()))
+            .map(spec -> NullDefaults.list(spec.additionalTolerations()))
             .orElse(List.of());
     return !all.isEmpty();
   }

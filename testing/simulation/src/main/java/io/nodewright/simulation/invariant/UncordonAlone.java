@@ -2,7 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.operator.Writer;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
@@ -29,13 +29,13 @@ final class UncordonAlone implements Invariant {
     }
     findings.checked(id());
     String own = Writer.nodeWright(change.who()).map(Keys::cordon).orElse("");
-    if (!Absent.map(before.getMetadata().getAnnotations()).containsKey(own)) {
+    if (!NullDefaults.map(before.getMetadata().getAnnotations()).containsKey(own)) {
       findings.violated(
           id(),
           moment.at(),
           "%s uncordons %s, which it does not hold".formatted(change.who(), change.name()));
     }
-    if (held(Absent.map(after.getMetadata().getAnnotations()))) {
+    if (held(NullDefaults.map(after.getMetadata().getAnnotations()))) {
       findings.violated(
           id(),
           moment.at(),

@@ -2,7 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,9 +15,10 @@ record VersionsSeen(SortedMap<String, String> byPackage) {
 
   static VersionsSeen of(NodeWright nodeWright) {
     SortedMap<String, String> versions = new TreeMap<>();
-    Absent.map(nodeWright.getSpec().packages())
+    NullDefaults.map(nodeWright.getSpec().packages())
         .forEach(
-            (String name, PackageDefinition of) -> versions.put(name, Absent.text(of.version())));
+            (String name, PackageDefinition of) ->
+                versions.put(name, NullDefaults.text(of.version())));
     return new VersionsSeen(versions);
   }
 

@@ -1,7 +1,7 @@
 package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.controller.Workload;
 import java.util.Map;
@@ -18,7 +18,7 @@ final class WorkloadPods {
 
   /// Whether it runs, or is about to.
   static boolean alive(Pod pod) {
-    String phase = pod.getStatus() == null ? "" : Absent.text(pod.getStatus().getPhase());
+    String phase = pod.getStatus() == null ? "" : NullDefaults.text(pod.getStatus().getPhase());
     return !phase.equals("Succeeded") && !phase.equals("Failed");
   }
 
@@ -36,12 +36,13 @@ final class WorkloadPods {
 
   /// Whether no drain touches it: Pods of DaemonSets, and the kubelet's own.
   static boolean stays(Pod pod) {
-    return Absent.map(pod.getMetadata().getAnnotations()).containsKey("kubernetes.io/config.mirror")
-        || Absent.list(pod.getMetadata().getOwnerReferences()).stream()
+    return NullDefaults.map(pod.getMetadata().getAnnotations())
+            .containsKey("kubernetes.io/config.mirror")
+        || NullDefaults.list(pod.getMetadata().getOwnerReferences()).stream()
             .anyMatch(each -> "DaemonSet".equals(each.getKind()));
   }
 
   static Map<String, String> labels(Pod pod) {
-    return Absent.map(pod.getMetadata().getLabels());
+    return NullDefaults.map(pod.getMetadata().getLabels());
   }
 }

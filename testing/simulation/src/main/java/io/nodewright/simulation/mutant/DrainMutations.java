@@ -66,23 +66,7 @@ final class DrainMutations {
   private static SortedMap<String, NodeView> asIfCordoned(SortedMap<String, NodeView> nodes) {
     SortedMap<String, NodeView> spoilt = new TreeMap<>();
     nodes.forEach(
-        (name, node) ->
-            spoilt.put(
-                name,
-                new NodeView(
-                    name,
-                    node.uid(),
-                    node.resourceVersion(),
-                    node.labels(),
-                    node.taints(),
-                    true,
-                    node.persistentCordon(),
-                    node.untouched(),
-                    node.ignored(),
-                    node.bootId(),
-                    node.records(),
-                    node.conditions(),
-                    node.marks())));
+        (name, node) -> spoilt.put(name, node.toBuilder().name(name).unschedulable(true).build()));
     return spoilt;
   }
 
@@ -106,28 +90,7 @@ final class DrainMutations {
   }
 
   private static JobFacts withoutAllowance(JobFacts job) {
-    return job.restartAllowance() <= 0
-        ? job
-        : new JobFacts(
-            job.key(),
-            job.name(),
-            job.uid(),
-            job.ownerUid(),
-            job.created(),
-            job.activeSince(),
-            job.phase(),
-            job.processed(),
-            job.suspended(),
-            job.deleting(),
-            job.hasTtl(),
-            job.failedAttempts(),
-            job.template(),
-            job.covers(),
-            0,
-            job.restartLimitExceeded(),
-            job.told(),
-            job.run(),
-            job.attempts());
+    return job.restartAllowance() <= 0 ? job : job.toBuilder().restartAllowance(0).build();
   }
 
   /// What resets a node's state takes the cordon's owner with it.
@@ -141,7 +104,7 @@ final class DrainMutations {
               ? withoutOwnership(patch)
               : action);
     }
-    return new NodeActions(list.node(), list.atWork(), actions);
+    return new NodeActions(list.node(), list.inProgress(), actions);
   }
 
   private static boolean resets(Action.PatchNode patch) {
@@ -176,18 +139,6 @@ final class DrainMutations {
       SortedMap<String, NodeView> nodes,
       SortedMap<String, List<JobFacts>> jobs,
       PodsSeen pods) {
-    return new FleetSnapshot(
-        seen.settings(),
-        nodes,
-        seen.nodeWrights(),
-        seen.policies(),
-        jobs,
-        seen.configMaps(),
-        seen.metadata(),
-        seen.refusals(),
-        seen.busyNodes(),
-        pods,
-        seen.told(),
-        seen.maintenancePolicies());
+    return seen.toBuilder().nodes(nodes).jobs(jobs).pods(pods).build();
   }
 }

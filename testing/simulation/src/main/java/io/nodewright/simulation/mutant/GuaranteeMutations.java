@@ -19,22 +19,13 @@ final class GuaranteeMutations {
     SortedMap<String, NodeView> nodes = new TreeMap<>(seen.nodes());
     nodes.replaceAll(
         (name, node) ->
-            new NodeView(
-                name,
-                node.uid(),
-                node.resourceVersion(),
-                node.labels(),
-                node.taints(),
-                node.unschedulable(),
-                node.persistentCordon(),
-                node.untouched(),
-                node.ignored()
-                    || node.taints().stream()
-                        .anyMatch(taint -> taint.key().startsWith("example.com/")),
-                node.bootId(),
-                node.records(),
-                node.conditions(),
-                node.marks()));
+            node.toBuilder()
+                .name(name)
+                .ignored(
+                    node.ignored()
+                        || node.taints().stream()
+                            .anyMatch(taint -> taint.key().startsWith("example.com/")))
+                .build());
     return Mutations.with(seen, nodes, seen.nodeWrights());
   }
 

@@ -1,8 +1,8 @@
 package io.nodewright.simulation.mutant;
 
 import io.nodewright.engine.Decision;
+import io.nodewright.engine.DecisionCache;
 import io.nodewright.engine.Engine;
-import io.nodewright.engine.PlanMemory;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -36,7 +36,7 @@ final class Mutations {
   }
 
   Decision decide(
-      FleetSnapshot all, String nodeWright, Instant now, PlanMemory memory, int maxStarts) {
+      FleetSnapshot all, String nodeWright, Instant now, DecisionCache memory, int maxStarts) {
     FleetSnapshot seen = records.seen(rollouts.seen(drains.seen(all), nodeWright), nodeWright);
     if (!safeguards.on(Safeguard.SLOT_KEPT)) {
       seen = GuaranteeMutations.freeingSlots(seen);
@@ -106,26 +106,16 @@ final class Mutations {
       FleetSnapshot seen,
       SortedMap<String, NodeView> nodes,
       SortedMap<String, NodeWrightView> views) {
-    return new FleetSnapshot(
-        seen.settings(),
-        nodes,
-        views,
-        seen.policies(),
-        seen.jobs(),
-        seen.configMaps(),
-        seen.metadata(),
-        seen.refusals(),
-        seen.busyNodes(),
-        seen.pods(),
-        seen.told(),
-        seen.maintenancePolicies());
+    return seen.toBuilder().nodes(nodes).nodeWrights(views).build();
   }
 
   private static Decision without(Decision decision, Predicate<Action> left) {
     return with(
         decision,
         decision.nodes().stream()
-            .map(each -> new NodeActions(each.node(), each.atWork(), without(each.actions(), left)))
+            .map(
+                each ->
+                    new NodeActions(each.node(), each.inProgress(), without(each.actions(), left)))
             .toList(),
         without(decision.own(), left));
   }
@@ -185,23 +175,13 @@ final class Mutations {
                   List<Action> actions = new ArrayList<>();
                   list.actions().stream().filter(first).forEach(actions::add);
                   list.actions().stream().filter(first.negate()).forEach(actions::add);
-                  return new NodeActions(list.node(), list.atWork(), actions);
+                  return new NodeActions(list.node(), list.inProgress(), actions);
                 })
             .toList();
     return with(decision, lists, decision.own());
   }
 
   static Decision with(Decision decision, List<NodeActions> nodes, List<Action> own) {
-    return new Decision(
-        decision.nodeWright(),
-        nodes,
-        own,
-        decision.verdicts(),
-        decision.status(),
-        decision.logs(),
-        decision.lookAgainAt(),
-        decision.podsWanted(),
-        decision.told(),
-        decision.slotsWanted());
+    return decision.toBuilder().nodes(nodes).own(own).build();
   }
 }

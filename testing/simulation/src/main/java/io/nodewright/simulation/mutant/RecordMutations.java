@@ -50,32 +50,8 @@ final class RecordMutations {
   private static FleetSnapshot spendingZero(FleetSnapshot seen) {
     FirstNode claim = new FirstNode(1, "absent", "", Instant.EPOCH, true);
     var maps = new TreeMap<>(seen.configMaps());
-    maps.replaceAll(
-        (_, map) ->
-            new ConfigMapView(
-                map.nodeWright(),
-                map.ref(),
-                map.name(),
-                map.uid(),
-                map.resourceVersion(),
-                map.ownerUid(),
-                map.deleting(),
-                map.gateOpen(),
-                map.data(),
-                claim));
-    return new FleetSnapshot(
-        seen.settings(),
-        seen.nodes(),
-        seen.nodeWrights(),
-        seen.policies(),
-        seen.jobs(),
-        maps,
-        seen.metadata(),
-        seen.refusals(),
-        seen.busyNodes(),
-        seen.pods(),
-        seen.told(),
-        seen.maintenancePolicies());
+    maps.replaceAll((_, map) -> map.toBuilder().firstNode(claim).build());
+    return seen.toBuilder().configMaps(maps).build();
   }
 
   /// The spec keeps the ConfigMap's data for as long as the status shows an incomplete node.
@@ -127,19 +103,11 @@ final class RecordMutations {
 
   private static NodeRecord copy(
       NodeRecord record, NodeState state, NodeState managed, RolloutRecord rollout) {
-    return new NodeRecord(
-        state,
-        record.stateText(),
-        record.statusText(),
-        record.statusLabel(),
-        record.versionText(),
-        record.cordonText(),
-        record.drainStartText(),
-        record.drainBlockedText(),
-        record.rebootedText(),
-        record.drainBlocked(),
-        new Parsed<>(record.managed().text(), managed),
-        new Parsed<>(record.rollout().text(), rollout));
+    return record.toBuilder()
+        .state(state)
+        .managed(new Parsed<>(record.managed().text(), managed))
+        .rollout(new Parsed<>(record.rollout().text(), rollout))
+        .build();
   }
 
   private static FleetSnapshot withRecords(
@@ -149,20 +117,7 @@ final class RecordMutations {
         (name, node) -> {
           SortedMap<String, NodeRecord> records = new TreeMap<>(node.records());
           records.computeIfPresent(subject, (_, record) -> change.apply(record));
-          return new NodeView(
-              name,
-              node.uid(),
-              node.resourceVersion(),
-              node.labels(),
-              node.taints(),
-              node.unschedulable(),
-              node.persistentCordon(),
-              node.untouched(),
-              node.ignored(),
-              node.bootId(),
-              records,
-              node.conditions(),
-              node.marks());
+          return node.toBuilder().name(name).records(records).build();
         });
     return Mutations.with(seen, nodes, seen.nodeWrights());
   }

@@ -54,23 +54,7 @@ final class RolloutMutations {
   private static SortedMap<String, NodeView> withoutNews(SortedMap<String, NodeView> nodes) {
     SortedMap<String, NodeView> spoilt = new TreeMap<>();
     nodes.forEach(
-        (name, node) ->
-            spoilt.put(
-                name,
-                new NodeView(
-                    name,
-                    node.uid(),
-                    node.resourceVersion(),
-                    node.labels(),
-                    node.taints(),
-                    node.unschedulable(),
-                    node.persistentCordon(),
-                    false,
-                    node.ignored(),
-                    node.bootId(),
-                    node.records(),
-                    node.conditions(),
-                    node.marks())));
+        (name, node) -> spoilt.put(name, node.toBuilder().name(name).untouched(false).build()));
     return spoilt;
   }
 
@@ -142,62 +126,24 @@ final class RolloutMutations {
       Sequencing sequencing,
       boolean required,
       SortedMap<String, PackageSpec> packages) {
-    return new NodeWrightSpec(
-        spec.nodeSelector(),
-        budget,
-        policy,
-        spec.resetOnCompletion(),
-        spec.priority(),
-        sequencing,
-        spec.serial(),
-        spec.protectedPods(),
-        spec.drain(),
-        spec.additionalTolerations(),
-        required,
-        spec.autoTaintNewNodes(),
-        spec.cordonAfter(),
-        packages);
+    return spec.toBuilder()
+        .budget(budget)
+        .deploymentPolicy(policy)
+        .sequencing(sequencing)
+        .runtimeRequired(required)
+        .packages(packages)
+        .build();
   }
 
   static NodeWrightView copy(
       NodeWrightView view, boolean disabled, NodeWrightSpec spec, PublishedStatus status) {
-    return new NodeWrightView(
-        view.name(),
-        view.uid(),
-        view.resourceVersion(),
-        view.generation(),
-        view.created(),
-        view.paused(),
-        disabled,
-        view.deleting(),
-        view.finalizer(),
-        view.operatorVersion(),
-        spec,
-        view.specProblems(),
-        status,
-        view.stoppedCompartments(),
-        view.deletingDependents());
+    return view.toBuilder().disabled(disabled).spec(spec).status(status).build();
   }
 
   static PublishedStatus copy(
       PublishedStatus status,
       SortedMap<String, CompartmentStatus> compartments,
       List<Condition> conditions) {
-    return new PublishedStatus(
-        status.status(),
-        status.present(),
-        status.observedGeneration(),
-        status.nodeStatus(),
-        status.nodeState(),
-        status.nodesInProgress(),
-        status.completeNodes(),
-        status.packageList(),
-        conditions,
-        status.nodePriority(),
-        status.nodeOrderOffset(),
-        status.nodeOrder(),
-        status.nodeBootIds(),
-        status.configUpdates(),
-        compartments);
+    return status.toBuilder().conditions(conditions).compartments(compartments).build();
   }
 }

@@ -1,7 +1,7 @@
 package io.nodewright.simulation.node;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 
 /// The only health check that simulated MaintenancePolicies have: a label marks a node as failing.
 public final class HealthLabel {
@@ -16,6 +16,6 @@ public final class HealthLabel {
 
   /// Whether the node fails the check.
   public static boolean fails(Node node) {
-    return Absent.map(node.getMetadata().getLabels()).containsKey(KEY);
+    return NullDefaults.map(node.getMetadata().getLabels()).containsKey(KEY);
   }
 }

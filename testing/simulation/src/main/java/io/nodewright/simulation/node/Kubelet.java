@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.controller.NodeLeases;
 import io.nodewright.simulation.controller.Taints;
@@ -249,7 +249,7 @@ public final class Kubelet {
 
   /// Whether the image of a container is there, pulled if it must be.
   boolean pull(PodFacts pod, Container container, int misses) {
-    String image = Absent.text(container.getImage());
+    String image = NullDefaults.text(container.getImage());
     if (images.contains(image) && "IfNotPresent".equals(container.getImagePullPolicy())) {
       return true;
     }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.NodeSystemInfo;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Kind;
@@ -79,7 +79,7 @@ final class NodeStatusReport {
     status.setNodeInfo(info);
     List<NodeCondition> conditions = new ArrayList<>();
     List<NodeCondition> before =
-        node.getStatus() == null ? List.of() : Absent.list(node.getStatus().getConditions());
+        node.getStatus() == null ? List.of() : NullDefaults.list(node.getStatus().getConditions());
     conditions.add(ready(before));
     before.stream().filter(each -> !"Ready".equals(each.getType())).forEach(conditions::add);
     status.setConditions(conditions);

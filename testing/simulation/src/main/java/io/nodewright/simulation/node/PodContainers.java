@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class PodContainers {
   PodContainers(Pod pod) {
     this.pod = pod;
     never = "Never".equals(pod.getSpec().getRestartPolicy());
-    List<Container> first = Absent.list(pod.getSpec().getInitContainers());
+    List<Container> first = NullDefaults.list(pod.getSpec().getInitContainers());
     String reason = first.isEmpty() ? "ContainerCreating" : "PodInitializing";
     first.forEach(_ -> init.add(ContainerRecord.waiting(reason)));
     pod.getSpec().getContainers().forEach(_ -> main.add(ContainerRecord.waiting(reason)));
@@ -147,8 +147,8 @@ final class PodContainers {
 
   /// Takes over what an earlier kubelet reported.
   void adopt(Pod pod) {
-    adopt(init, Absent.list(pod.getStatus().getInitContainerStatuses()));
-    adopt(main, Absent.list(pod.getStatus().getContainerStatuses()));
+    adopt(init, NullDefaults.list(pod.getStatus().getInitContainerStatuses()));
+    adopt(main, NullDefaults.list(pod.getStatus().getContainerStatuses()));
   }
 
   /// What ran was lost with the machine's power, or with the machine.
@@ -170,7 +170,7 @@ final class PodContainers {
     for (int i = 0; i < Math.min(records.size(), statuses.size()); i++) {
       ContainerStatus status = statuses.get(i);
       ContainerState state = status.getState();
-      int restarts = Absent.number(status.getRestartCount(), 0);
+      int restarts = NullDefaults.number(status.getRestartCount(), 0);
       if (state != null && state.getRunning() != null) {
         Instant since = Times.parse(state.getRunning().getStartedAt()).orElse(Instant.EPOCH);
         records.set(
@@ -181,8 +181,8 @@ final class PodContainers {
             i,
             new ContainerRecord(
                 new ContainerRecord.State.Ended(
-                    Absent.number(ended.getExitCode(), 0),
-                    Absent.text(ended.getReason()),
+                    NullDefaults.number(ended.getExitCode(), 0),
+                    NullDefaults.text(ended.getReason()),
                     Times.parse(ended.getStartedAt()).orElse(Instant.EPOCH),
                     Times.parse(ended.getFinishedAt()).orElse(Instant.EPOCH)),
                 List.of(),

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Kind;
 import java.util.Collections;
@@ -35,16 +35,16 @@ final class PodFiles {
   ///
   /// @return false when the ConfigMap of one is not there
   boolean setUp() {
-    for (Volume volume : Absent.list(pod.getSpec().getVolumes())) {
+    for (Volume volume : NullDefaults.list(pod.getSpec().getVolumes())) {
       if (volume.getConfigMap() == null) {
         continue;
       }
       Optional<ConfigMap> source = server.get(Kind.CONFIG_MAP, volume.getConfigMap().getName());
-      if (source.isEmpty() && !Absent.flag(volume.getConfigMap().getOptional(), false)) {
+      if (source.isEmpty() && !NullDefaults.flag(volume.getConfigMap().getOptional(), false)) {
         return false;
       }
       volumes.put(
-          volume.getName(), source.map(ConfigMap::getData).map(Absent::map).orElse(Map.of()));
+          volume.getName(), source.map(ConfigMap::getData).map(NullDefaults::map).orElse(Map.of()));
     }
     config = readConfig();
     return true;
@@ -57,15 +57,15 @@ final class PodFiles {
 
   /// Why a container cannot be made; empty text when it can.
   String problem(Container container) {
-    for (VolumeMount mount : Absent.list(container.getVolumeMounts())) {
+    for (VolumeMount mount : NullDefaults.list(container.getVolumeMounts())) {
       Map<String, String> files = volumes.get(mount.getName());
-      String key = Absent.text(mount.getSubPath());
+      String key = NullDefaults.text(mount.getSubPath());
       if (files != null && !key.isEmpty() && !files.containsKey(key)) {
         return "failed to prepare subPath for volumeMount \"%s\" of container \"%s\""
             .formatted(mount.getName(), container.getName());
       }
     }
-    for (EnvVar each : Absent.list(container.getEnv())) {
+    for (EnvVar each : NullDefaults.list(container.getEnv())) {
       String problem = problem(each);
       if (!problem.isEmpty()) {
         return problem;
@@ -79,27 +79,27 @@ final class PodFiles {
       return "";
     }
     var wanted = variable.getValueFrom().getConfigMapKeyRef();
-    if (Absent.flag(wanted.getOptional(), false)) {
+    if (NullDefaults.flag(wanted.getOptional(), false)) {
       return "";
     }
     Optional<ConfigMap> source = server.get(Kind.CONFIG_MAP, wanted.getName());
     if (source.isEmpty()) {
       return "configmap \"%s\" not found".formatted(wanted.getName());
     }
-    return Absent.map(source.get().getData()).containsKey(wanted.getKey())
+    return NullDefaults.map(source.get().getData()).containsKey(wanted.getKey())
         ? ""
         : "couldn't find key %s in ConfigMap %s".formatted(wanted.getKey(), wanted.getName());
   }
 
   private SortedMap<String, String> readConfig() {
     SortedMap<String, String> found = new TreeMap<>();
-    if (Absent.list(pod.getSpec().getInitContainers()).isEmpty()) {
+    if (NullDefaults.list(pod.getSpec().getInitContainers()).isEmpty()) {
       return found;
     }
     Container first = pod.getSpec().getInitContainers().getFirst();
-    for (VolumeMount mount : Absent.list(first.getVolumeMounts())) {
+    for (VolumeMount mount : NullDefaults.list(first.getVolumeMounts())) {
       Map<String, String> files = volumes.get(mount.getName());
-      String key = Absent.text(mount.getSubPath());
+      String key = NullDefaults.text(mount.getSubPath());
       if (files != null && mount.getMountPath().startsWith(CONFIG_FILES)) {
         found.put(key, files.getOrDefault(key, ""));
       }

@@ -3,7 +3,7 @@ package io.nodewright.simulation.node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,7 @@ final class PodReport {
               PodStatusReport.of(
                   stored, containers, phase, reason, message, startTime, kubelet.now());
           if (!extra.isEmpty()) {
-            List<PodCondition> all = new ArrayList<>(Absent.list(status.getConditions()));
+            List<PodCondition> all = new ArrayList<>(NullDefaults.list(status.getConditions()));
             all.removeIf(each -> DISRUPTION.equals(each.getType()));
             all.addAll(extra);
             status.setConditions(all);

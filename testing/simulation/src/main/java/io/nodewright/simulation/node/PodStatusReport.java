@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ final class PodStatusReport {
     status.setReason(reason);
     status.setMessage(message);
     status.setStartTime(Times.text(now));
-    status.setConditions(Absent.list(stored.getStatus().getConditions()));
+    status.setConditions(NullDefaults.list(stored.getStatus().getConditions()));
     return status;
   }
 
@@ -119,7 +119,7 @@ final class PodStatusReport {
     add(conditions, stored, "Initialized", containers.initialized(), now);
     add(conditions, stored, "Ready", ready, now);
     add(conditions, stored, "PodScheduled", true, now);
-    for (PodCondition each : Absent.list(stored.getStatus().getConditions())) {
+    for (PodCondition each : NullDefaults.list(stored.getStatus().getConditions())) {
       if (conditions.stream().noneMatch(own -> own.getType().equals(each.getType()))) {
         conditions.add(each);
       }
@@ -131,7 +131,7 @@ final class PodStatusReport {
       List<PodCondition> to, Pod stored, String type, boolean holds, Instant now) {
     String word = holds ? "True" : "False";
     PodCondition same =
-        Absent.list(stored.getStatus().getConditions()).stream()
+        NullDefaults.list(stored.getStatus().getConditions()).stream()
             .filter(each -> type.equals(each.getType()) && word.equals(each.getStatus()))
             .findFirst()
             .orElse(null);

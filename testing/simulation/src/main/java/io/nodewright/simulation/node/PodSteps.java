@@ -3,7 +3,7 @@ package io.nodewright.simulation.node;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.fault.PodFacts;
 import io.nodewright.simulation.fault.StepFacts;
 import io.nodewright.simulation.fault.StepFacts.Step;
@@ -28,7 +28,7 @@ final class PodSteps {
     this.kubelet = kubelet;
     this.pod = pod;
     this.job =
-        Absent.list(pod.getMetadata().getOwnerReferences()).stream()
+        NullDefaults.list(pod.getMetadata().getOwnerReferences()).stream()
             .filter(each -> Boolean.TRUE.equals(each.getController()))
             .map(OwnerReference::getName)
             .findFirst()

@@ -2,7 +2,7 @@ package io.nodewright.simulation.node;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.fault.PodFate;
 import io.nodewright.simulation.time.EventQueue;
@@ -217,6 +217,7 @@ final class PodWork {
   /// Whether the API knows that it is over.
   static boolean terminal(Pod pod) {
     String phase = Optional.ofNullable(pod.getStatus()).map(PodStatus::getPhase).orElse("");
-    return Absent.text(phase).equals("Succeeded") || Absent.text(phase).equals("Failed");
+    return NullDefaults.text(phase).equals("Succeeded")
+        || NullDefaults.text(phase).equals("Failed");
   }
 }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.api.Keys;
 import io.nodewright.api.job.PackageIdentity;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +25,8 @@ record StageIdentity(
       Pattern.compile("-(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})-(\\d+)[-_]");
 
   static Optional<StageIdentity> of(Pod pod) {
-    return PackageIdentity.parse(Absent.map(pod.getMetadata().getAnnotations()).get(Keys.PACKAGE))
+    return PackageIdentity.parse(
+            NullDefaults.map(pod.getMetadata().getAnnotations()).get(Keys.PACKAGE))
         .map(packaged -> of(packaged, resourceId(pod)));
   }
 
@@ -39,10 +40,10 @@ record StageIdentity(
   }
 
   private static String resourceId(Pod pod) {
-    for (Container container : Absent.list(pod.getSpec().getInitContainers())) {
-      for (EnvVar each : Absent.list(container.getEnv())) {
+    for (Container container : NullDefaults.list(pod.getSpec().getInitContainers())) {
+      for (EnvVar each : NullDefaults.list(container.getEnv())) {
         if (RESOURCE_ID.equals(each.getName())) {
-          return Absent.text(each.getValue());
+          return NullDefaults.text(each.getValue());
         }
       }
     }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.port.Query;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.WatchStream;
@@ -53,7 +53,7 @@ record Informer<T extends HasMetadata>(
   static boolean matches(Query<?> query, HasMetadata object) {
     ObjectMeta meta = object.getMetadata();
     return (query.namespace().isEmpty() || query.namespace().equals(meta.getNamespace()))
-        && query.labels().matches(Absent.map(meta.getLabels()))
+        && query.labels().matches(NullDefaults.map(meta.getLabels()))
         && (query.fields().isEmpty()
             || query.fields().entrySet().stream()
                 .allMatch(each -> each.getValue().equals(field(object, each.getKey()))));
@@ -61,7 +61,8 @@ record Informer<T extends HasMetadata>(
 
   private static String field(HasMetadata object, String path) {
     return switch (object) {
-      case Pod pod when path.equals("spec.nodeName") -> Absent.text(pod.getSpec().getNodeName());
+      case Pod pod when path.equals("spec.nodeName") ->
+          NullDefaults.text(pod.getSpec().getNodeName());
       case Job job when path.equals("status.successful") ->
           job.getStatus() == null ? "0" : Objects.toString(job.getStatus().getSucceeded(), "0");
       default -> throw new IllegalStateException("field selector " + path + " is not simulated");

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
@@ -121,7 +121,7 @@ final class SimulatedApi implements KubeApi {
         Kind.POD,
         pod,
         client -> {
-          if (Absent.list(options.getDryRun()).isEmpty()) {
+          if (NullDefaults.list(options.getDryRun()).isEmpty()) {
             world.evictor().evict(client, pod, deletion(options));
           } else {
             Optional<String> refusal = world.evictor().refusal(pod);
@@ -163,7 +163,9 @@ final class SimulatedApi implements KubeApi {
 
   private static Deletion deletion(DeleteOptions options) {
     String uid =
-        options.getPreconditions() == null ? "" : Absent.text(options.getPreconditions().getUid());
+        options.getPreconditions() == null
+            ? ""
+            : NullDefaults.text(options.getPreconditions().getUid());
     Deletion deletion =
         Deletion.of(uid)
             .withGrace(Objects.requireNonNullElse(options.getGracePeriodSeconds(), -1L));

@@ -11,7 +11,7 @@ import io.nodewright.api.job.JobViews;
 import io.nodewright.api.node.NodeStates;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
@@ -80,7 +80,7 @@ final class ChangeText {
                     }
                   });
       case ConfigMap map -> {
-        if (!Absent.map(map.getMetadata().getLabels()).containsKey(Keys.NODE_METADATA)) {
+        if (!NullDefaults.map(map.getMetadata().getLabels()).containsKey(Keys.NODE_METADATA)) {
           facts.put("data", String.valueOf(map.getData()));
         }
       }
@@ -91,7 +91,7 @@ final class ChangeText {
 
   private static void node(Node node, SortedMap<String, String> facts) {
     for (Map.Entry<String, String> each :
-        Absent.map(node.getMetadata().getAnnotations()).entrySet()) {
+        NullDefaults.map(node.getMetadata().getAnnotations()).entrySet()) {
       String key = each.getKey().substring(each.getKey().indexOf('/') + 1);
       if (key.startsWith("nodeState_")) {
         switch (NodeStates.read(each.getValue())) {
@@ -111,10 +111,10 @@ final class ChangeText {
         facts.put(key, each.getValue());
       }
     }
-    Absent.map(node.getMetadata().getLabels())
+    NullDefaults.map(node.getMetadata().getLabels())
         .forEach((key, value) -> facts.put("label " + key, value));
     if (node.getSpec() != null) {
-      facts.put("taints", Absent.list(node.getSpec().getTaints()).toString());
+      facts.put("taints", NullDefaults.list(node.getSpec().getTaints()).toString());
       facts.put("unschedulable", String.valueOf(node.getSpec().getUnschedulable()));
     }
     if (node.getStatus() != null && node.getStatus().getNodeInfo() != null) {
@@ -127,7 +127,7 @@ final class ChangeText {
     facts.put("paused", String.valueOf(view.paused()));
     facts.put("disabled", String.valueOf(view.disabled()));
     facts.put("finalizers", String.valueOf(nodeWright.getMetadata().getFinalizers()));
-    Absent.map(nodeWright.getSpec().packages())
+    NullDefaults.map(nodeWright.getSpec().packages())
         .forEach((name, each) -> facts.put("spec " + name, each.toString()));
     facts.put("status", view.status().status().word() + " " + view.status().completeNodes());
     facts.put("observed", String.valueOf(view.status().observedGeneration()));

@@ -3,7 +3,7 @@ package io.nodewright.simulation.run;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.cluster.VirtualCluster;
@@ -34,7 +34,7 @@ public record FinalState(SortedMap<String, String> facts) {
     for (Node node : state.nodes().values()) {
       String name = node.getMetadata().getName();
       for (Map.Entry<String, String> annotation :
-          Absent.map(node.getMetadata().getAnnotations()).entrySet()) {
+          NullDefaults.map(node.getMetadata().getAnnotations()).entrySet()) {
         if (annotation.getKey().startsWith(Keys.PREFIX)
             && !annotation.getKey().startsWith(Keys.rebooted(""))
             && !annotation.getKey().startsWith(Keys.rollout(""))
@@ -62,7 +62,7 @@ public record FinalState(SortedMap<String, String> facts) {
               if (!ClusterState.nodeWrightOf(map).isEmpty()) {
                 facts.put(
                     "config " + map.getMetadata().getName(),
-                    new TreeMap<>(Absent.map(map.getData())).toString());
+                    new TreeMap<>(NullDefaults.map(map.getData())).toString());
               }
             });
     for (Machine machine : cluster.machines().values()) {

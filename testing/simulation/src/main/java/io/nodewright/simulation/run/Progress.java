@@ -2,7 +2,7 @@ package io.nodewright.simulation.run;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.Change;
 import java.time.Duration;
 import java.util.Collections;
@@ -19,7 +19,7 @@ final class Progress extends RunObserver {
   @Override
   void changed(Change<?> change) {
     if (change.after() instanceof Node node) {
-      Absent.map(node.getMetadata().getAnnotations())
+      NullDefaults.map(node.getMetadata().getAnnotations())
           .forEach(
               (key, value) -> {
                 if (key.startsWith(STATUS) && value.equals("complete")) {

@@ -1,6 +1,6 @@
 package io.nodewright.simulation.run;
 
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.Decision;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.invariant.Convergence;
@@ -196,7 +196,8 @@ public final class Run {
     return world.cluster().server().list(Kind.MAINTENANCE_POLICY).stream()
         .filter(
             policy ->
-                policy.getStatus() != null && !Absent.map(policy.getStatus().slots()).isEmpty())
+                policy.getStatus() != null
+                    && !NullDefaults.map(policy.getStatus().slots()).isEmpty())
         .map(policy -> "slots are still in use: " + policy.getStatus().slotSummary())
         .findFirst();
   }

@@ -3,7 +3,7 @@ package io.nodewright.simulation.scenario;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.controller.Workload;
 import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class ChangeGenerator {
     List<NodeWright> nodeWrights =
         base.nodeWrights().stream().limit(2).map(this::configured).toList();
     if (nodeWrights.stream()
-        .anyMatch(each -> Absent.flag(each.getSpec().runtimeRequired(), false))) {
+        .anyMatch(each -> NullDefaults.flag(each.getSpec().runtimeRequired(), false))) {
       // The operator leaves no mark of its own on a node that registers with the taint.
       disturbances.add(
           new Disturbance.Act(

@@ -2,7 +2,7 @@ package io.nodewright.simulation.scenario;
 
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class ChangeSequence {
     this.random = random;
     this.base = base;
     NodeWright chosen = random.pick(base.nodeWrights(), "nodewright");
-    Map<String, PackageDefinition> packages = Absent.map(chosen.getSpec().packages());
+    Map<String, PackageDefinition> packages = NullDefaults.map(chosen.getSpec().packages());
     this.nodeWright = chosen.getMetadata().getName();
     this.name = random.pick(List.copyOf(new TreeSet<>(packages.keySet())), "package");
     this.definition = Objects.requireNonNull(packages.get(name));
@@ -108,11 +108,12 @@ final class ChangeSequence {
   }
 
   private void upgradeAndGoBack() {
-    String previous = major == 1 ? Absent.text(definition.version()) : major + ".0.0";
+    String previous = major == 1 ? NullDefaults.text(definition.version()) : major + ".0.0";
     Duration from = now;
     upgrade();
     boolean uninstalls =
-        definition.uninstall() != null && Absent.flag(definition.uninstall().enabled(), false);
+        definition.uninstall() != null
+            && NullDefaults.flag(definition.uninstall().enabled(), false);
     if (uninstalls) {
       // Admission accepts the lower version only once the uninstall has finished.
       next(new UserAction.AskUninstall(nodeWright, name, true));
@@ -154,7 +155,7 @@ final class ChangeSequence {
     for (NodeWright other : base.nodeWrights()) {
       String otherName = other.getMetadata().getName();
       if (!otherName.equals(nodeWright)) {
-        String first = Collections.min(Absent.map(other.getSpec().packages()).keySet());
+        String first = Collections.min(NullDefaults.map(other.getSpec().packages()).keySet());
         at(applied, new UserAction.ChangeVersion(otherName, first, major + ".0.0"));
       }
     }

@@ -5,7 +5,7 @@ import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.controller.Workload;
 import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
@@ -113,7 +113,7 @@ final class InterruptGenerator {
   }
 
   private boolean hasConfigInterrupt(String name, String key, PackageDefinition definition) {
-    return Absent.map(definition.configMap()).containsKey(FILE)
+    return NullDefaults.map(definition.configMap()).containsKey(FILE)
         && random.roll(2, "config interrupt", name, key) == 0;
   }
 
@@ -122,7 +122,7 @@ final class InterruptGenerator {
     List<UserAction> edits = new ArrayList<>();
     for (NodeWright each : of.nodeWrights()) {
       String name = each.getMetadata().getName();
-      Absent.map(each.getSpec().packages())
+      NullDefaults.map(each.getSpec().packages())
           .forEach(
               (key, definition) -> {
                 if (hasConfigInterrupt(name, key, definition)) {

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.UninstallSettings;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -80,7 +80,7 @@ public final class PackageDraft {
   /// Sets the interrupt that follows a change of the keys that match a pattern. A `service`
   /// restarts another unit than the package's own interrupt does.
   public PackageDraft configInterrupt(String pattern, String type) {
-    configInterrupts = new TreeMap<>(Absent.map(configInterrupts));
+    configInterrupts = new TreeMap<>(NullDefaults.map(configInterrupts));
     configInterrupts.put(pattern, interruptOf(type, "config-unit"));
     return this;
   }
@@ -96,16 +96,16 @@ public final class PackageDraft {
 
   /// Sets one config key.
   public PackageDraft configKey(String key, String text) {
-    configMap = new TreeMap<>(Absent.map(configMap));
+    configMap = new TreeMap<>(NullDefaults.map(configMap));
     configMap.put(key, text);
     return this;
   }
 
   /// Removes a config key, and the `configInterrupts` entries that admission would then reject.
   public PackageDraft withoutConfigKey(String key) {
-    Map<String, String> keys = new TreeMap<>(Absent.map(configMap));
+    Map<String, String> keys = new TreeMap<>(NullDefaults.map(configMap));
     keys.remove(key);
-    Map<String, InterruptDefinition> interrupts = new TreeMap<>(Absent.map(configInterrupts));
+    Map<String, InterruptDefinition> interrupts = new TreeMap<>(NullDefaults.map(configInterrupts));
     interrupts
         .keySet()
         .removeIf(pattern -> keys.keySet().stream().noneMatch(each -> matches(pattern, each)));

@@ -25,41 +25,13 @@ public final class SpecDraft {
     Map<String, PackageDefinition> before = from.packages();
     Map<String, PackageDefinition> packages =
         change.apply(before == null ? new TreeMap<>() : new TreeMap<>(before));
-    return new NodeWrightSpec(
-        from.nodeSelectors(),
-        from.interruptionBudget(),
-        from.deploymentPolicy(),
-        from.deploymentPolicyOptions(),
-        from.priority(),
-        from.sequencing(),
-        from.serial(),
-        from.podNonInterruptLabels(),
-        from.drainConfig(),
-        from.additionalTolerations(),
-        from.runtimeRequired(),
-        from.autoTaintNewNodes(),
-        from.runtimeRequiredCordonAfter(),
-        packages);
+    return from.toBuilder().packages(packages).build();
   }
 
   /// A spec that spares Pods and drains otherwise.
   public static NodeWrightSpec withDrain(
       NodeWrightSpec from, @Nullable LabelSelector spared, DrainConfig drain) {
-    return new NodeWrightSpec(
-        from.nodeSelectors(),
-        from.interruptionBudget(),
-        from.deploymentPolicy(),
-        from.deploymentPolicyOptions(),
-        from.priority(),
-        from.sequencing(),
-        from.serial(),
-        spared,
-        drain,
-        from.additionalTolerations(),
-        from.runtimeRequired(),
-        from.autoTaintNewNodes(),
-        from.runtimeRequiredCordonAfter(),
-        from.packages());
+    return from.toBuilder().podNonInterruptLabels(spared).drainConfig(drain).build();
   }
 
   /// A spec that is rolled out otherwise.
@@ -71,40 +43,16 @@ public final class SpecDraft {
       @Nullable InterruptionBudget budget,
       String policy,
       @Nullable DeploymentPolicyOptions options) {
-    return new NodeWrightSpec(
-        from.nodeSelectors(),
-        policy.isEmpty() ? budget : null,
-        policy.isEmpty() ? null : policy,
-        policy.isEmpty() ? null : options,
-        from.priority(),
-        from.sequencing(),
-        from.serial(),
-        from.podNonInterruptLabels(),
-        from.drainConfig(),
-        from.additionalTolerations(),
-        from.runtimeRequired(),
-        from.autoTaintNewNodes(),
-        from.runtimeRequiredCordonAfter(),
-        from.packages());
+    return from.toBuilder()
+        .interruptionBudget(policy.isEmpty() ? budget : null)
+        .deploymentPolicy(policy.isEmpty() ? null : policy)
+        .deploymentPolicyOptions(policy.isEmpty() ? null : options)
+        .build();
   }
 
   /// A spec with another place among the others.
   public static NodeWrightSpec withOrder(NodeWrightSpec from, int priority, String sequencing) {
-    return new NodeWrightSpec(
-        from.nodeSelectors(),
-        from.interruptionBudget(),
-        from.deploymentPolicy(),
-        from.deploymentPolicyOptions(),
-        priority,
-        sequencing,
-        from.serial(),
-        from.podNonInterruptLabels(),
-        from.drainConfig(),
-        from.additionalTolerations(),
-        from.runtimeRequired(),
-        from.autoTaintNewNodes(),
-        from.runtimeRequiredCordonAfter(),
-        from.packages());
+    return from.toBuilder().priority(priority).sequencing(sequencing).build();
   }
 
   /// A spec that has otherwise to do with tainted nodes.
@@ -114,21 +62,12 @@ public final class SpecDraft {
       boolean required,
       boolean autoTaint,
       boolean cordonAfter) {
-    return new NodeWrightSpec(
-        from.nodeSelectors(),
-        from.interruptionBudget(),
-        from.deploymentPolicy(),
-        from.deploymentPolicyOptions(),
-        from.priority(),
-        from.sequencing(),
-        from.serial(),
-        from.podNonInterruptLabels(),
-        from.drainConfig(),
-        tolerations,
-        required,
-        required && autoTaint,
-        required && cordonAfter,
-        from.packages());
+    return from.toBuilder()
+        .additionalTolerations(tolerations)
+        .runtimeRequired(required)
+        .autoTaintNewNodes(required && autoTaint)
+        .runtimeRequiredCordonAfter(required && cordonAfter)
+        .build();
   }
 
   /// A spec.

@@ -22,7 +22,7 @@ import io.nodewright.api.v1alpha1.MaintenancePolicyStatus;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -180,12 +180,12 @@ record Member<T>(
 
   /// An empty map is stored as an absent one.
   private static @Nullable Map<String, String> ownOrNull(@Nullable Map<String, String> map) {
-    return Absent.map(map).isEmpty() ? null : map;
+    return NullDefaults.map(map).isEmpty() ? null : map;
   }
 
   /// An empty list is stored as an absent one.
   private static <V> @Nullable List<V> listOrNull(@Nullable List<V> list) {
-    return Absent.list(list).isEmpty() ? null : list;
+    return NullDefaults.list(list).isEmpty() ? null : list;
   }
 
   private static <T extends HasMetadata> Member<T> meta(

@@ -2,7 +2,7 @@ package io.nodewright.simulation.server;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +28,8 @@ public final class Metadata {
     copy.setDeletionGracePeriodSeconds(from.getDeletionGracePeriodSeconds());
     copy.setAnnotations(copy(from.getAnnotations()));
     copy.setLabels(copy(from.getLabels()));
-    copy.setFinalizers(new ArrayList<>(Absent.list(from.getFinalizers())));
-    copy.setOwnerReferences(new ArrayList<>(Absent.list(from.getOwnerReferences())));
+    copy.setFinalizers(new ArrayList<>(NullDefaults.list(from.getFinalizers())));
+    copy.setOwnerReferences(new ArrayList<>(NullDefaults.list(from.getOwnerReferences())));
     return copy;
   }
 
@@ -40,7 +40,7 @@ public final class Metadata {
 
   /// The finalizers of the object.
   public static List<String> finalizers(HasMetadata object) {
-    return Absent.list(object.getMetadata().getFinalizers());
+    return NullDefaults.list(object.getMetadata().getFinalizers());
   }
 
   /// Whether it is the object with that UID.
@@ -49,10 +49,11 @@ public final class Metadata {
   }
 
   static boolean same(ObjectMeta one, ObjectMeta other) {
-    return Absent.map(one.getAnnotations()).equals(Absent.map(other.getAnnotations()))
-        && Absent.map(one.getLabels()).equals(Absent.map(other.getLabels()))
-        && Absent.list(one.getFinalizers()).equals(Absent.list(other.getFinalizers()))
-        && Absent.list(one.getOwnerReferences()).equals(Absent.list(other.getOwnerReferences()))
+    return NullDefaults.map(one.getAnnotations()).equals(NullDefaults.map(other.getAnnotations()))
+        && NullDefaults.map(one.getLabels()).equals(NullDefaults.map(other.getLabels()))
+        && NullDefaults.list(one.getFinalizers()).equals(NullDefaults.list(other.getFinalizers()))
+        && NullDefaults.list(one.getOwnerReferences())
+            .equals(NullDefaults.list(other.getOwnerReferences()))
         && Objects.equals(one.getDeletionTimestamp(), other.getDeletionTimestamp())
         && Objects.equals(
             one.getDeletionGracePeriodSeconds(), other.getDeletionGracePeriodSeconds());
@@ -60,6 +61,6 @@ public final class Metadata {
 
   private static Map<String, String> copy(
       @org.jspecify.annotations.Nullable Map<String, String> from) {
-    return new LinkedHashMap<>(Absent.map(from));
+    return new LinkedHashMap<>(NullDefaults.map(from));
   }
 }

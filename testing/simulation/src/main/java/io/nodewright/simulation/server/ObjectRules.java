@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +47,7 @@ final class ObjectRules {
   private static boolean runsSomething(Job job) {
     return job.getSpec().getTemplate() != null
         && job.getSpec().getTemplate().getSpec() != null
-        && !Absent.list(job.getSpec().getTemplate().getSpec().getContainers()).isEmpty();
+        && !NullDefaults.list(job.getSpec().getTemplate().getSpec().getContainers()).isEmpty();
   }
 
   /// @throws ApiFailure when a change is refused
@@ -75,7 +75,7 @@ final class ObjectRules {
 
   private static void checkLabels(Kind<?> kind, HasMetadata object) {
     for (Map.Entry<String, String> label :
-        Absent.map(object.getMetadata().getLabels()).entrySet()) {
+        NullDefaults.map(object.getMetadata().getLabels()).entrySet()) {
       String value = label.getValue();
       if (value.length() > LONGEST_LABEL || !LABEL.matcher(value).matches()) {
         throw ApiFailure.invalid(
@@ -88,14 +88,14 @@ final class ObjectRules {
 
   private static void checkSizes(Kind<?> kind, HasMetadata object) {
     String name = object.getMetadata().getName();
-    if (total(Absent.map(object.getMetadata().getAnnotations())) > ANNOTATIONS) {
+    if (total(NullDefaults.map(object.getMetadata().getAnnotations())) > ANNOTATIONS) {
       throw ApiFailure.invalid(
           kind,
           name,
           "metadata.annotations: Too long: may not be more than %d bytes".formatted(ANNOTATIONS));
     }
     if (object instanceof ConfigMap map) {
-      Map<String, String> data = Absent.map(map.getData());
+      Map<String, String> data = NullDefaults.map(map.getData());
       for (String key : data.keySet()) {
         if (key.length() > LONGEST_NAME || !DATA_KEY.matcher(key).matches()) {
           throw ApiFailure.invalid(
@@ -118,7 +118,7 @@ final class ObjectRules {
   /// Only large statuses come near the bound; the others are not worth being counted.
   private static boolean mayBeLarge(NodeWright nodeWright) {
     return nodeWright.getStatus() != null
-        && Absent.map(nodeWright.getStatus().nodeStatus()).size() > 500;
+        && NullDefaults.map(nodeWright.getStatus().nodeStatus()).size() > 500;
   }
 
   private static int total(Map<String, String> texts) {

@@ -3,7 +3,7 @@ package io.nodewright.simulation.server;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.time.EventQueue;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class Writes {
     T created = kind.copy(object);
     ObjectMeta meta = created.getMetadata();
     if (meta.getName() == null || meta.getName().isEmpty()) {
-      meta.setName(Absent.text(meta.getGenerateName()) + server.nextSuffix());
+      meta.setName(NullDefaults.text(meta.getGenerateName()) + server.nextSuffix());
     }
     String name = meta.getName();
     if (server.get(kind, name).isPresent()) {
@@ -74,7 +74,7 @@ final class Writes {
   <T extends HasMetadata> T replace(String who, Kind<T> kind, T object, Part part) {
     String name = object.getMetadata().getName();
     T stored = stored(kind, name);
-    String version = Absent.text(object.getMetadata().getResourceVersion());
+    String version = NullDefaults.text(object.getMetadata().getResourceVersion());
     if (!version.isEmpty() && !version.equals(stored.getMetadata().getResourceVersion())) {
       throw modified(kind, name);
     }
@@ -140,10 +140,10 @@ final class Writes {
 
   /// A Pod that no kubelet has to end goes at once.
   private static long grace(Pod pod, Deletion deletion) {
-    String phase = pod.getStatus() == null ? "" : Absent.text(pod.getStatus().getPhase());
+    String phase = pod.getStatus() == null ? "" : NullDefaults.text(pod.getStatus().getPhase());
     if (phase.equals("Succeeded")
         || phase.equals("Failed")
-        || Absent.text(pod.getSpec().getNodeName()).isEmpty()) {
+        || NullDefaults.text(pod.getSpec().getNodeName()).isEmpty()) {
       return 0;
     }
     if (deletion.graceSeconds() >= 0) {
@@ -164,7 +164,7 @@ final class Writes {
           case STATUS -> kind.withStatusOf(kind.copy(stored), wanted);
         };
     String name = stored.getMetadata().getName();
-    String uid = Absent.text(wanted.getMetadata().getUid());
+    String uid = NullDefaults.text(wanted.getMetadata().getUid());
     if (!uid.equals(stored.getMetadata().getUid())) {
       throw otherUid(kind, name, uid);
     }

@@ -10,7 +10,7 @@ import io.nodewright.api.admission.Review;
 import io.nodewright.api.admission.Surroundings;
 import io.nodewright.api.node.NodeStates;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.simulation.server.Admission;
 import io.nodewright.simulation.server.ApiFailure;
@@ -65,7 +65,7 @@ public final class AdmissionRules implements Admission {
     if (server != null) {
       for (Node node : server.list(Kind.NODE)) {
         String text =
-            Absent.map(node.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));
+            NullDefaults.map(node.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));
         if (text != null) {
           states.put(node.getMetadata().getName(), NodeStates.read(text));
         }

@@ -6,7 +6,7 @@ import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Part;
@@ -64,7 +64,7 @@ final class Commands {
   void calm() {
     for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
       String name = each.getMetadata().getName();
-      Map<String, String> annotations = Absent.map(each.getMetadata().getAnnotations());
+      Map<String, String> annotations = NullDefaults.map(each.getMetadata().getAnnotations());
       if (annotations.containsKey(Keys.PAUSE)) {
         pause(name, false);
       }
@@ -80,9 +80,9 @@ final class Commands {
   private static boolean stopped(NodeWright nodeWright) {
     NodeWrightStatus status = nodeWright.getStatus();
     return status != null
-        && Absent.map(status.compartmentStatuses()).values().stream()
+        && NullDefaults.map(status.compartmentStatuses()).values().stream()
             .map(CompartmentStatus::batchState)
-            .anyMatch(batch -> batch != null && Absent.flag(batch.shouldStop(), false));
+            .anyMatch(batch -> batch != null && NullDefaults.flag(batch.shouldStop(), false));
   }
 
   private void annotate(String nodeWright, String key, boolean on) {
@@ -92,7 +92,7 @@ final class Commands {
         Part.OBJECT,
         stored -> {
           Map<String, String> annotations =
-              new HashMap<>(Absent.map(stored.getMetadata().getAnnotations()));
+              new HashMap<>(NullDefaults.map(stored.getMetadata().getAnnotations()));
           if (on) {
             annotations.put(key, Keys.TRUE);
           } else {
@@ -120,7 +120,7 @@ final class Commands {
   private static NodeWrightStatus reset(NodeWrightStatus from, Batches what) {
     boolean order = what == Batches.AND_ORDER;
     Map<String, CompartmentStatus> compartments = new LinkedHashMap<>();
-    Absent.map(from.compartmentStatuses())
+    NullDefaults.map(from.compartmentStatuses())
         .forEach(
             (name, each) ->
                 compartments.put(
@@ -132,21 +132,12 @@ final class Commands {
                         each.completed(),
                         each.progressPercent(),
                         each.batchState() == null ? null : first())));
-    return new NodeWrightStatus(
-        from.status(),
-        from.observedGeneration(),
-        from.nodeStatus(),
-        from.nodeState(),
-        from.nodesInProgress(),
-        from.completeNodes(),
-        from.packageList(),
-        from.conditions(),
-        order ? null : from.nodePriority(),
-        order ? Integer.valueOf(0) : from.nodeOrderOffset(),
-        order ? null : from.nodeOrder(),
-        from.nodeBootIds(),
-        from.configUpdates(),
-        compartments.isEmpty() ? null : compartments);
+    return from.toBuilder()
+        .nodePriority(order ? null : from.nodePriority())
+        .nodeOrderOffset(order ? Integer.valueOf(0) : from.nodeOrderOffset())
+        .nodeOrder(order ? null : from.nodeOrder())
+        .compartmentStatuses(compartments.isEmpty() ? null : compartments)
+        .build();
   }
 
   private static BatchStatus first() {

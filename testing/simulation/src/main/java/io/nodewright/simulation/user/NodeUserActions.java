@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.cluster.VirtualCluster;
 import io.nodewright.simulation.node.HealthLabel;
 import io.nodewright.simulation.node.Machine;
@@ -62,7 +62,7 @@ final class NodeUserActions {
     spec(
         node,
         spec -> {
-          List<Taint> taints = new ArrayList<>(Absent.list(spec.getTaints()));
+          List<Taint> taints = new ArrayList<>(NullDefaults.list(spec.getTaints()));
           taints.removeIf(taint -> taint.getKey().equals(Gates.CONFIGURED.getKey()));
           taints.add(Gates.CONFIGURED);
           spec.setTaints(taints);
@@ -86,7 +86,8 @@ final class NodeUserActions {
     edit(
         node,
         stored -> {
-          Map<String, String> labels = new HashMap<>(Absent.map(stored.getMetadata().getLabels()));
+          Map<String, String> labels =
+              new HashMap<>(NullDefaults.map(stored.getMetadata().getLabels()));
           if (value.isEmpty()) {
             labels.remove(key);
           } else {
@@ -104,7 +105,7 @@ final class NodeUserActions {
     spec(
         node,
         spec -> {
-          List<Taint> taints = new ArrayList<>(Absent.list(spec.getTaints()));
+          List<Taint> taints = new ArrayList<>(NullDefaults.list(spec.getTaints()));
           taints.removeIf(taint -> taint.getKey().equals(key));
           if (on) {
             taints.add(new Taint("NoSchedule", key, null, "yes"));
@@ -160,7 +161,7 @@ final class NodeUserActions {
         node,
         stored -> {
           Map<String, String> annotations =
-              new HashMap<>(Absent.map(stored.getMetadata().getAnnotations()));
+              new HashMap<>(NullDefaults.map(stored.getMetadata().getAnnotations()));
           String before = annotations.put(key, text);
           stored.getMetadata().setAnnotations(annotations);
           String uid = stored.getMetadata().getUid();
@@ -196,13 +197,13 @@ final class NodeUserActions {
     }
     for (Node node : client.list(Kind.NODE)) {
       String name = node.getMetadata().getName();
-      if (Absent.map(node.getMetadata().getLabels()).containsKey(Keys.IGNORE)) {
+      if (NullDefaults.map(node.getMetadata().getLabels()).containsKey(Keys.IGNORE)) {
         ignore(name, false);
       }
       if (HealthLabel.fails(node)) {
         failHealthCheck(name, false);
       }
-      Absent.list(node.getSpec().getTaints()).stream()
+      NullDefaults.list(node.getSpec().getTaints()).stream()
           .map(Taint::getKey)
           .filter(List.of(TAINT, UserAction.TaintForRemoval.KEY)::contains)
           .forEach(key -> taint(name, key, false));
@@ -212,7 +213,7 @@ final class NodeUserActions {
   void uncordon() {
     for (Node node : client.list(Kind.NODE)) {
       boolean ours =
-          Absent.map(node.getMetadata().getAnnotations()).keySet().stream()
+          NullDefaults.map(node.getMetadata().getAnnotations()).keySet().stream()
               .anyMatch(key -> key.startsWith(Keys.cordon("")));
       if (!ours && Boolean.TRUE.equals(node.getSpec().getUnschedulable())) {
         cordon(node.getMetadata().getName(), false);
@@ -224,7 +225,7 @@ final class NodeUserActions {
     Optional<Node> now = client.get(Kind.NODE, known.node);
     boolean same =
         now.filter(node -> node.getMetadata().getUid().equals(known.uid))
-            .map(node -> Absent.map(node.getMetadata().getAnnotations()).get(known.key))
+            .map(node -> NullDefaults.map(node.getMetadata().getAnnotations()).get(known.key))
             .filter(known.text::equals)
             .isPresent();
     if (!same) {
@@ -234,7 +235,7 @@ final class NodeUserActions {
         known.node,
         stored -> {
           Map<String, String> annotations =
-              new HashMap<>(Absent.map(stored.getMetadata().getAnnotations()));
+              new HashMap<>(NullDefaults.map(stored.getMetadata().getAnnotations()));
           if (known.before.isEmpty()) {
             annotations.remove(known.key);
           } else {

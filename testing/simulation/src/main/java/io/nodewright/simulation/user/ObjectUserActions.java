@@ -10,7 +10,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
@@ -71,7 +71,9 @@ final class ObjectUserActions {
   void removeMarker(String node, String nodeWright) {
     jobs(node, nodeWright)
         .filter(
-            job -> Absent.map(job.getMetadata().getAnnotations()).containsKey(Keys.STATE_RECORDED))
+            job ->
+                NullDefaults.map(job.getMetadata().getAnnotations())
+                    .containsKey(Keys.STATE_RECORDED))
         .toList()
         .forEach(
             job ->
@@ -113,7 +115,7 @@ final class ObjectUserActions {
                     map.getMetadata().getName(),
                     Part.OBJECT,
                     stored -> {
-                      Map<String, String> data = new TreeMap<>(Absent.map(stored.getData()));
+                      Map<String, String> data = new TreeMap<>(NullDefaults.map(stored.getData()));
                       data.put("a.conf", "by hand");
                       stored.setData(data);
                       return stored;
@@ -192,14 +194,18 @@ final class ObjectUserActions {
 
   private java.util.stream.Stream<Job> jobs(String node, String nodeWright) {
     return client.list(Kind.JOB).stream()
-        .filter(job -> nodeWright.equals(Absent.map(job.getMetadata().getLabels()).get(Keys.NAME)))
+        .filter(
+            job ->
+                nodeWright.equals(NullDefaults.map(job.getMetadata().getLabels()).get(Keys.NAME)))
         .filter(job -> node.equals(job.getSpec().getTemplate().getSpec().getNodeName()))
         .sorted(java.util.Comparator.comparing(job -> job.getMetadata().getCreationTimestamp()));
   }
 
   private Optional<Pod> pod(String node, String nodeWright) {
     return client.list(Kind.POD).stream()
-        .filter(pod -> nodeWright.equals(Absent.map(pod.getMetadata().getLabels()).get(Keys.NAME)))
+        .filter(
+            pod ->
+                nodeWright.equals(NullDefaults.map(pod.getMetadata().getLabels()).get(Keys.NAME)))
         .filter(pod -> node.equals(pod.getSpec().getNodeName()))
         .reduce((_, last) -> last);
   }
@@ -212,7 +218,7 @@ final class ObjectUserActions {
   private Optional<PackageRef> ref(String nodeWright, String name) {
     Optional<NodeWright> found = client.get(Kind.NODEWRIGHT, nodeWright);
     PackageDefinition of =
-        found.map(each -> Absent.map(each.getSpec().packages()).get(name)).orElse(null);
+        found.map(each -> NullDefaults.map(each.getSpec().packages()).get(name)).orElse(null);
     return of == null || of.version() == null
         ? Optional.empty()
         : Optional.of(new PackageRef(name, of.version()));

@@ -6,7 +6,7 @@ import io.nodewright.api.node.NodeStates;
 import io.nodewright.api.node.RolloutRecords;
 import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.api.resource.NodeWrightViews;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -161,7 +161,7 @@ final class RecordCommands {
       List<Node> nodes, String nodeWright, Predicate<String> packages) {
     SortedMap<String, Integer> latest = new TreeMap<>();
     for (Node node : nodes) {
-      rollout(Absent.map(node.getMetadata().getAnnotations()), nodeWright)
+      rollout(NullDefaults.map(node.getMetadata().getAnnotations()), nodeWright)
           .orders()
           .forEach((name, order) -> latest.merge(name, order.rollout(), Math::max));
     }
@@ -246,8 +246,9 @@ final class RecordCommands {
         Part.OBJECT,
         stored -> {
           Map<String, String> annotations =
-              new HashMap<>(Absent.map(stored.getMetadata().getAnnotations()));
-          Map<String, String> labels = new HashMap<>(Absent.map(stored.getMetadata().getLabels()));
+              new HashMap<>(NullDefaults.map(stored.getMetadata().getAnnotations()));
+          Map<String, String> labels =
+              new HashMap<>(NullDefaults.map(stored.getMetadata().getLabels()));
           change.accept(annotations, labels);
           stored.getMetadata().setAnnotations(annotations);
           stored.getMetadata().setLabels(labels);
@@ -261,7 +262,8 @@ final class RecordCommands {
 
   /// None if the annotation cannot be read: the plugin skips such a node.
   private static SortedMap<PackageRef, PackageRecord> entries(Node node, String nodeWright) {
-    String text = Absent.map(node.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));
+    String text =
+        NullDefaults.map(node.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));
     return text != null && NodeStates.read(text) instanceof NodeState.Known(var entries)
         ? entries
         : Collections.emptySortedMap();

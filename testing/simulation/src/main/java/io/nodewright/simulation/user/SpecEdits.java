@@ -7,7 +7,7 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.UninstallSettings;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.scenario.PackageDraft;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.SpecDraft;
@@ -44,7 +44,7 @@ final class SpecEdits {
               edit.name(), (_, of) -> PackageDraft.of(of).version(edit.version()).definition());
           packages.replaceAll(
               (_, of) ->
-                  Absent.map(of.dependsOn()).containsKey(edit.name())
+                  NullDefaults.map(of.dependsOn()).containsKey(edit.name())
                       ? PackageDraft.of(of)
                           .dependsOn(
                               edges -> {
@@ -118,7 +118,7 @@ final class SpecEdits {
               edit.name(),
               (_, of) -> {
                 UninstallSettings uninstall = of.uninstall();
-                return uninstall != null && Absent.flag(uninstall.enabled(), false)
+                return uninstall != null && NullDefaults.flag(uninstall.enabled(), false)
                     ? PackageDraft.of(of).uninstall(true, edit.apply()).definition()
                     : of;
               });
@@ -198,9 +198,9 @@ final class SpecEdits {
   /// would wait for ever, as they should.
   void calm() {
     for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
-      Map<String, PackageDefinition> packages = Absent.map(each.getSpec().packages());
+      Map<String, PackageDefinition> packages = NullDefaults.map(each.getSpec().packages());
       packages.values().stream()
-          .flatMap(of -> Absent.map(of.dependsOn()).keySet().stream())
+          .flatMap(of -> NullDefaults.map(of.dependsOn()).keySet().stream())
           .distinct()
           .filter(name -> asksUninstall(packages.get(name)))
           .forEach(
@@ -218,14 +218,14 @@ final class SpecEdits {
   private static boolean asksUninstall(@Nullable PackageDefinition of) {
     return of != null
         && of.uninstall() != null
-        && Absent.flag(of.uninstall().enabled(), false)
-        && Absent.flag(of.uninstall().apply(), false);
+        && NullDefaults.flag(of.uninstall().enabled(), false)
+        && NullDefaults.flag(of.uninstall().apply(), false);
   }
 
   private Map<String, PackageDefinition> atFirst(String nodeWright) {
     for (NodeWright first : scenario.nodeWrights()) {
       if (first.getMetadata().getName().equals(nodeWright)) {
-        return Absent.map(first.getSpec().packages());
+        return NullDefaults.map(first.getSpec().packages());
       }
     }
     return Map.of();

@@ -34,8 +34,7 @@ final class DisturbanceRows {
   static final List<Row> ALL =
       List.of(
           new Row(
-              "an evicted Pod is disrupted, replaced and not counted",
-              DisturbanceRows::evicted),
+              "an evicted Pod is disrupted, replaced and not counted", DisturbanceRows::evicted),
           new Row(
               "a Pod deleted by a person is counted and replaced", DisturbanceRows::deletedByHand),
           new Row(

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.conformance.JobWorld.Answer;
 import io.nodewright.simulation.conformance.JobWorld.Run;
@@ -41,10 +41,8 @@ final class JobRows {
               JobRows::jobDeadline),
           new Row("a failing Job is FailureTarget until its Pods are gone", JobRows::failureTarget),
           new Row("an interrupt is restarted in place until it succeeds", JobRows::restartsInPlace),
-          new Row(
-              "a lowered backoffLimit ends a Job by its restarts", JobRows::endedByRestarts),
-          new Row(
-              "with allowance 0 the first restart ends the Job", JobRows::endedByFirstRestart),
+          new Row("a lowered backoffLimit ends a Job by its restarts", JobRows::endedByRestarts),
+          new Row("with allowance 0 the first restart ends the Job", JobRows::endedByFirstRestart),
           new Row("Pods that the kubelet refuses spend the budget", JobRows::refused),
           new Row("suspending takes the Pods away and counts no failure", JobRows::suspend),
           new Row("resuming starts the clock anew", JobRows::resumeClock),
@@ -70,7 +68,7 @@ final class JobRows {
     assertEquals("Succeeded", job.phase(0));
     assertFalse(Watched.tracked(job.pod(0)));
     var uncounted = job.status().getUncountedTerminatedPods();
-    assertTrue(uncounted == null || Absent.list(uncounted.getSucceeded()).isEmpty());
+    assertTrue(uncounted == null || NullDefaults.list(uncounted.getSucceeded()).isEmpty());
   }
 
   private static void fails(JobWorld world) {
@@ -194,8 +192,8 @@ final class JobRows {
     assertEquals("BackoffLimitExceeded", job.reason("Failed"));
     assertEquals(2, job.failed());
     assertEquals("OutOfcpu", job.pod(0).getStatus().getReason());
-    assertTrue(Absent.list(job.pod(0).getStatus().getInitContainerStatuses()).isEmpty());
-    assertTrue(Absent.list(job.pod(0).getStatus().getContainerStatuses()).isEmpty());
+    assertTrue(NullDefaults.list(job.pod(0).getStatus().getInitContainerStatuses()).isEmpty());
+    assertTrue(NullDefaults.list(job.pod(0).getStatus().getContainerStatuses()).isEmpty());
   }
 
   private static void suspend(JobWorld world) {
@@ -318,8 +316,8 @@ final class JobRows {
   }
 
   private static int restarts(Pod pod) {
-    return Absent.list(pod.getStatus().getInitContainerStatuses()).stream()
-        .mapToInt(each -> Absent.number(each.getRestartCount(), 0))
+    return NullDefaults.list(pod.getStatus().getInitContainerStatuses()).stream()
+        .mapToInt(each -> NullDefaults.number(each.getRestartCount(), 0))
         .sum();
   }
 

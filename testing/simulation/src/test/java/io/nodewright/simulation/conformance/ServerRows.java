@@ -39,8 +39,7 @@ final class ServerRows {
           new Row(
               "removing what is not there fails (422), replacing it adds it",
               ServerRows::removeMissing),
-          new Row(
-              "a JSON Patch on an older resource version fails: 422", ServerRows::oldVersion),
+          new Row("a JSON Patch on an older resource version fails: 422", ServerRows::oldVersion),
           new Row("a merge patch that names another UID is refused: 422", ServerRows::otherUid),
           new Row(
               "a merge patch that names another version is a conflict: 409",

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.server.Deletion;
 import java.time.Duration;
@@ -53,15 +53,15 @@ final class Watched {
   }
 
   int failed() {
-    return Absent.number(status().getFailed(), 0);
+    return NullDefaults.number(status().getFailed(), 0);
   }
 
   int active() {
-    return Absent.number(status().getActive(), 0);
+    return NullDefaults.number(status().getActive(), 0);
   }
 
   int terminating() {
-    return Absent.number(status().getTerminating(), 0);
+    return NullDefaults.number(status().getTerminating(), 0);
   }
 
   boolean is(String condition) {
@@ -69,13 +69,13 @@ final class Watched {
   }
 
   Optional<JobCondition> condition(String type) {
-    return Absent.list(status().getConditions()).stream()
+    return NullDefaults.list(status().getConditions()).stream()
         .filter(each -> type.equals(each.getType()))
         .findFirst();
   }
 
   String reason(String condition) {
-    return condition(condition).map(each -> Absent.text(each.getReason())).orElse("");
+    return condition(condition).map(each -> NullDefaults.text(each.getReason())).orElse("");
   }
 
   List<Pod> pods() {
@@ -89,7 +89,7 @@ final class Watched {
   }
 
   String phase(int number) {
-    return pods().size() > number ? Absent.text(pod(number).getStatus().getPhase()) : "";
+    return pods().size() > number ? NullDefaults.text(pod(number).getStatus().getPhase()) : "";
   }
 
   void untilIs(String condition) {
@@ -144,18 +144,18 @@ final class Watched {
   }
 
   static boolean disrupted(Pod pod) {
-    return Absent.list(pod.getStatus().getConditions()).stream()
+    return NullDefaults.list(pod.getStatus().getConditions()).stream()
         .anyMatch(
             each -> "DisruptionTarget".equals(each.getType()) && "True".equals(each.getStatus()));
   }
 
   static boolean tracked(Pod pod) {
-    return Absent.list(pod.getMetadata().getFinalizers())
+    return NullDefaults.list(pod.getMetadata().getFinalizers())
         .contains("batch.kubernetes.io/job-tracking");
   }
 
   private static boolean runs(Pod pod) {
-    return Absent.list(pod.getStatus().getInitContainerStatuses()).stream()
+    return NullDefaults.list(pod.getStatus().getInitContainerStatuses()).stream()
         .anyMatch(each -> each.getState() != null && each.getState().getRunning() != null);
   }
 }

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.cluster.VirtualCluster;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
@@ -117,7 +117,7 @@ final class TestCluster implements FaultPlan {
   }
 
   List<String> taints() {
-    return Absent.list(node().getSpec().getTaints()).stream()
+    return NullDefaults.list(node().getSpec().getTaints()).stream()
         .map(each -> each.getKey() + ":" + each.getEffect())
         .toList();
   }
@@ -139,11 +139,12 @@ final class TestCluster implements FaultPlan {
   }
 
   String phase(String name) {
-    return find(name).map(pod -> Absent.text(pod.getStatus().getPhase())).orElse("gone");
+    return find(name).map(pod -> NullDefaults.text(pod.getStatus().getPhase())).orElse("gone");
   }
 
   String waits(String name) {
-    List<ContainerStatus> init = Absent.list(pod(name).getStatus().getInitContainerStatuses());
+    List<ContainerStatus> init =
+        NullDefaults.list(pod(name).getStatus().getInitContainerStatuses());
     return init.isEmpty() || init.getFirst().getState().getWaiting() == null
         ? ""
         : init.getFirst().getState().getWaiting().getReason();
@@ -218,7 +219,7 @@ final class TestCluster implements FaultPlan {
 
   private void note(Change<Pod> change) {
     lastTold = told(change.object());
-    reasons.add(Absent.text(change.object().getStatus().getReason()));
+    reasons.add(NullDefaults.text(change.object().getStatus().getReason()));
   }
 
   private static PodBuilder aPod(
@@ -275,8 +276,8 @@ final class TestCluster implements FaultPlan {
 
   private static List<String> told(Pod pod) {
     return Stream.concat(
-            Absent.list(pod.getStatus().getInitContainerStatuses()).stream(),
-            Absent.list(pod.getStatus().getContainerStatuses()).stream())
+            NullDefaults.list(pod.getStatus().getInitContainerStatuses()).stream(),
+            NullDefaults.list(pod.getStatus().getContainerStatuses()).stream())
         .map(TestCluster::told)
         .toList();
   }

@@ -47,7 +47,7 @@ final class AdmissionCluster implements AutoCloseable {
 
   AdmissionCluster() throws IOException {
     sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
-    sandbox.installKinds();
+    sandbox.installCrds();
     sandbox.createNamespace(NAMESPACE);
     service(SERVICE);
   }

@@ -69,7 +69,7 @@ class SchemaAloneTest {
 
   @BeforeAll
   void install() throws IOException {
-    sandbox.installKinds();
+    sandbox.installCrds();
     for (String crd : Crds.yaml()) {
       JsonNode bare = YAML.readTree(crd);
       withoutRules(bare);

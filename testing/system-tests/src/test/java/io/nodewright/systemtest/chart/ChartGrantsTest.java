@@ -29,8 +29,7 @@ class ChartGrantsTest {
     folder.close();
   }
 
-  @ParameterizedTest(
-      name = "with {0} the chart grants what the operator needs, and no more")
+  @ParameterizedTest(name = "with {0} the chart grants what the operator needs, and no more")
   @ValueSource(
       strings = {
         "nameOverride=nodewright",

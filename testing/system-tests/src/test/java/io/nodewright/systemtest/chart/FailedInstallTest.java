@@ -38,7 +38,7 @@ class FailedInstallTest {
 
   FailedInstallTest() throws IOException {
     sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
-    sandbox.installKinds();
+    sandbox.installCrds();
     sandbox.createNamespace(NAMESPACE);
     sandbox.apply(
         """

@@ -146,8 +146,7 @@ class HooksTest {
 
   @Test
   @Order(4)
-  @DisplayName(
-      "a rollback across a rename of the Service ends ready, with all resources intact")
+  @DisplayName("a rollback across a rename of the Service ends ready, with all resources intact")
   void rollback() throws IOException {
     String uid = nodeWright().getMetadata().getUid();
     String revision = revision();

@@ -81,7 +81,7 @@ class InstalledTest {
   InstalledTest() throws IOException {
     helm = new Helm(folder.resolve("helm"));
     sandbox = Sandbox.start(SandboxOptions.in(folder.path()).withNodes(2).withAudit());
-    sandbox.installKinds();
+    sandbox.installCrds();
     sandbox.images().addAgent(Installation.AGENT);
     for (String name : List.of("kernel-modules", "motd")) {
       sandbox.images().addPackage("nodewright.local/" + name + ":1.0.0", SAMPLES.resolve(name));
@@ -111,8 +111,7 @@ class InstalledTest {
 
   @Test
   @Order(1)
-  @DisplayName(
-      "a rollout with webhooks, drain and interrupt needs no right beyond the chart's")
+  @DisplayName("a rollout with webhooks, drain and interrupt needs no right beyond the chart's")
   void nothingIsForbidden() {
     assertTrue(installed.audit().count() > 100, "hardly any request was seen");
     assertEquals(List.of(), installed.audit().forbidden());
@@ -165,8 +164,7 @@ class InstalledTest {
 
   @Test
   @Order(2)
-  @DisplayName(
-      "for longer than the idle interval a finished fleet is neither written nor told of")
+  @DisplayName("for longer than the idle interval a finished fleet is neither written nor told of")
   void quiet() {
     quietFor(Duration.ofSeconds(75));
   }

@@ -38,7 +38,7 @@ final class RealCluster implements AutoCloseable {
                 .withHollowNodes(nodes)
                 .withBackOffScale(BACK_OFF_SCALE)
                 .withHollow(this::runs, Reporting.EVERY_CHANGE));
-    sandbox.installKinds();
+    sandbox.installCrds();
   }
 
   Sandbox sandbox() {

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -67,7 +67,7 @@ final class Drill implements AutoCloseable {
     sandbox =
         Sandbox.start(
             SandboxOptions.in(folder.path()).withNodes(NODES.size()).withBackOffScale(0.05));
-    sandbox.installKinds();
+    sandbox.installCrds();
     sandbox.images().addAgent(AGENT);
     proxy = new WriteProxy(sandbox.clientConfig(), kills);
     Path kubeconfig = folder.resolve("proxied-kubeconfig");
@@ -216,7 +216,7 @@ final class Drill implements AutoCloseable {
   /// Somebody else's annotation stays, as every node has some.
   private static Node withoutOurs(Node node) {
     Map<String, String> annotations = new TreeMap<>(Map.of("somebody", "else"));
-    annotations.putAll(Absent.map(node.getMetadata().getAnnotations()));
+    annotations.putAll(NullDefaults.map(node.getMetadata().getAnnotations()));
     annotations.keySet().removeIf(key -> key.startsWith(Keys.PREFIX));
     node.getMetadata().setAnnotations(annotations);
     node.getMetadata().getLabels().keySet().removeIf(key -> key.startsWith(Keys.PREFIX));

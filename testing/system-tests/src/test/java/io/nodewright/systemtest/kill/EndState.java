@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
-import io.nodewright.api.value.Absent;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import java.io.IOException;
@@ -136,11 +136,11 @@ final class EndState {
                 status.observedGeneration(),
                 stored.getMetadata().getGeneration(),
                 status.packageList()));
-    lines.add("status nodes " + new TreeMap<>(Absent.map(status.nodeStatus())));
-    Absent.map(status.nodeState())
+    lines.add("status nodes " + new TreeMap<>(NullDefaults.map(status.nodeStatus())));
+    NullDefaults.map(status.nodeState())
         .forEach((node, copy) -> lines.add("status of " + node + " " + copy));
     lines.add("status members " + status.nodePriority() + " config " + status.configUpdates());
-    Absent.list(status.conditions())
+    NullDefaults.list(status.conditions())
         .forEach(
             condition ->
                 lines.add(

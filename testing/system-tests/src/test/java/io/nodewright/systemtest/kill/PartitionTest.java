@@ -57,7 +57,7 @@ class PartitionTest {
   PartitionTest() throws IOException {
     SandboxOptions options = SandboxOptions.in(folder.path()).withHollowNodes(NODES);
     sandbox = Sandbox.start(options.withHollow(counts, options.hollowReporting()));
-    sandbox.installKinds();
+    sandbox.installCrds();
     proxy = new WriteProxy(sandbox.clientConfig(), partition);
   }
 

@@ -53,7 +53,7 @@ class LoadTest {
   void load() throws Exception {
     try (TestFolder folder = new TestFolder();
         Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder.path()).withHollowNodes(NODES))) {
-      sandbox.installKinds();
+      sandbox.installCrds();
       sandbox.apply(Reader.ROLE);
       String token = Reader.token(sandbox);
       String address = OperatorProcess.freeAddress();

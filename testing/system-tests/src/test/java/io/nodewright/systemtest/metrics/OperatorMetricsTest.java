@@ -54,7 +54,7 @@ class OperatorMetricsTest {
   @Test
   @DisplayName("an account reads once its role is bound, and sees a NodeWright come and go")
   void scraped() throws Exception {
-    sandbox.installKinds();
+    sandbox.installCrds();
     String token = Reader.token(sandbox);
     String address = OperatorProcess.freeAddress();
     try (OperatorProcess operator = operator(address);
@@ -99,7 +99,7 @@ class OperatorMetricsTest {
   @Tag("slow")
   @DisplayName("Prometheus reads a scrape, and finds fault with nothing but the original's names")
   void acceptable() throws Exception {
-    sandbox.installKinds();
+    sandbox.installCrds();
     sandbox.apply(IDLE);
     String token = Reader.token(sandbox);
     sandbox.apply(Reader.ROLE);

@@ -55,7 +55,7 @@ class ResilienceTest {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   ResilienceTest() throws IOException {
-    sandbox.installKinds();
+    sandbox.installCrds();
   }
 
   @AfterAll

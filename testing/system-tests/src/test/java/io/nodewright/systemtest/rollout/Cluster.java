@@ -41,7 +41,7 @@ final class Cluster implements AutoCloseable {
   /// @param settings of the operator, beside the usual ones
   Cluster(UnaryOperator<SandboxOptions> options, Map<String, String> settings) throws IOException {
     sandbox = Sandbox.start(options.apply(SandboxOptions.in(folder.path())));
-    sandbox.installKinds();
+    sandbox.installCrds();
     sandbox.images().addAgent(AGENT);
     operator = OperatorProcess.start(sandbox, AGENT, settings);
   }

@@ -56,8 +56,7 @@ class FailoverTest {
 
   @Test
   @Tag("slow")
-  @DisplayName(
-      "ended twenty times during a rollout of fifty nodes: no stage is lost or doubled")
+  @DisplayName("ended twenty times during a rollout of fifty nodes: no stage is lost or doubled")
   void endedTwentyTimes() throws IOException {
     drill(50, 20, 2);
   }

@@ -37,8 +37,7 @@ class InterruptTest {
       """;
 
   @Test
-  @DisplayName(
-      "a guarded workload leaves by its budget, then the node is given back")
+  @DisplayName("a guarded workload leaves by its budget, then the node is given back")
   void aWholeInterrupt() throws IOException {
     try (Cluster cluster = new Cluster(options -> options.withNodes(2), Map.of())) {
       cluster.sample("motd", "1.0.0");

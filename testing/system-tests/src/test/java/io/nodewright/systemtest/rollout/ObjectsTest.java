@@ -139,7 +139,8 @@ class ObjectsTest {
   }
 
   private static void same(String golden, String actual) throws IOException {
-    Path file = Cluster.project().resolve("testing/system-tests/src/test/resources/golden").resolve(golden);
+    Path file =
+        Cluster.project().resolve("testing/system-tests/src/test/resources/golden").resolve(golden);
     if (System.getProperty("golden.update") != null) {
       Files.writeString(file, actual);
     }

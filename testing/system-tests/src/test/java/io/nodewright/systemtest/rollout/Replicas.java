@@ -34,7 +34,7 @@ final class Replicas implements AutoCloseable {
   Replicas(int nodes, StepCounts counts) throws IOException {
     SandboxOptions options = SandboxOptions.in(folder.path()).withHollowNodes(nodes);
     sandbox = Sandbox.start(options.withHollow(counts, options.hollowReporting()));
-    sandbox.installKinds();
+    sandbox.installCrds();
     for (String name : new String[] {"a", "b"}) {
       OperatorProcess operator = OperatorProcess.replica(sandbox, name, Cluster.AGENT, Map.of());
       byName.put(name, operator);

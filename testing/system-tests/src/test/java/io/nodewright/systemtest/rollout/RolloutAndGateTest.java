@@ -115,8 +115,7 @@ class RolloutAndGateTest {
   }
 
   @Test
-  @DisplayName(
-      "a node that joins is gated first, and opened when its packages are complete")
+  @DisplayName("a node that joins is gated first, and opened when its packages are complete")
   void joiningNode() {
     Node before = cluster.client().nodes().withName("node-3").require();
     cluster.client().nodes().withName("node-3").delete();

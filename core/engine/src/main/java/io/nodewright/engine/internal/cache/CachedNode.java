@@ -1,9 +1,9 @@
 package io.nodewright.engine.internal.cache;
 
-import io.nodewright.engine.internal.admission.Slot;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeFacts;
 import io.nodewright.engine.internal.plan.NodePlan;
+import io.nodewright.engine.internal.scheduling.NodeAdmission;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.ordering.OrderGate;
 import io.nodewright.engine.rollout.RolloutNode;
@@ -19,9 +19,9 @@ record CachedNode(
     boolean member,
     NodeFacts facts,
     RolloutNode rollout,
-    Slot slot,
+    NodeAdmission slot,
     NodePlan plan) {
-  static CachedNode of(NodeContext node, RolloutNode rollout, Slot slot, NodePlan plan) {
+  static CachedNode of(NodeContext node, RolloutNode rollout, NodeAdmission slot, NodePlan plan) {
     return new CachedNode(
         node.node(), node.jobs(), node.order(), node.member(), node.facts(), rollout, slot, plan);
   }
@@ -39,6 +39,9 @@ record CachedNode(
 
   /// Whether a plan may be kept.
   static boolean reusable(NodeContext node, NodePlan plan) {
-    return plan.actions().isEmpty() && plan.told().isEmpty() && plan.plain() && node.ordinary();
+    return plan.actions().isEmpty()
+        && plan.emittedEvents().isEmpty()
+        && plan.plain()
+        && node.ordinary();
   }
 }

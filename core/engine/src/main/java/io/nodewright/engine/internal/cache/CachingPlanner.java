@@ -1,18 +1,19 @@
 package io.nodewright.engine.internal.cache;
 
-import io.nodewright.engine.internal.admission.AdmissionCheck;
-import io.nodewright.engine.internal.admission.Batches;
-import io.nodewright.engine.internal.admission.RolloutNodes;
-import io.nodewright.engine.internal.admission.Slot;
-import io.nodewright.engine.internal.admission.StartLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.index.NodeIndex;
 import io.nodewright.engine.internal.plan.NodePlan;
+import io.nodewright.engine.internal.plan.NodePlanner;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.PlannedNode;
-import io.nodewright.engine.internal.plan.SharedState;
+import io.nodewright.engine.internal.plan.job.SharedState;
+import io.nodewright.engine.internal.scheduling.Batches;
+import io.nodewright.engine.internal.scheduling.Checks;
+import io.nodewright.engine.internal.scheduling.NodeAdmission;
+import io.nodewright.engine.internal.scheduling.RolloutNodes;
+import io.nodewright.engine.internal.scheduling.StartLimit;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.names.Cursor;
 import io.nodewright.engine.ordering.OrderGate;
@@ -90,7 +91,7 @@ public final class CachingPlanner {
   }
 
   /// Runs the checks and the batch algorithm.
-  public Batches admit(List<AdmissionCheck> checks) {
+  public Batches admit(Checks checks) {
     return new Batches(scope, checks, i -> entries.get(i).rollout());
   }
 
@@ -103,7 +104,7 @@ public final class CachingPlanner {
     Instant deadline = Instant.MAX;
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
-      Slot slot = limit.apply(entry.node(), batches.slot(i, entry.node()));
+      NodeAdmission slot = limit.apply(entry.node(), batches.slot(i, entry.node()));
       NodePlan plan =
           entry.shared() == null ? null : entry.shared().plan(slot, shared).orElse(null);
       if (plan == null) {
@@ -122,11 +123,11 @@ public final class CachingPlanner {
   }
 
   private static NodePlan planIndividually(
-      Entry entry, Slot slot, SharedState shared, ByName.Builder<CachedNode> reusable) {
+      Entry entry, NodeAdmission slot, SharedState shared, ByName.Builder<CachedNode> reusable) {
     NodeContext node = entry.node();
     CachedNode cached = entry.cached();
     if (cached == null || !shared.gates().idle() || !cached.slot().equals(slot)) {
-      cached = CachedNode.of(node, entry.rollout(), slot, NodePlan.of(node, slot, shared));
+      cached = CachedNode.of(node, entry.rollout(), slot, NodePlanner.plan(node, slot, shared));
     }
     if (shared.gates().idle() && CachedNode.reusable(node, cached.plan())) {
       reusable.add(node.name(), cached);

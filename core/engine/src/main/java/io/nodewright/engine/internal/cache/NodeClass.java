@@ -1,10 +1,11 @@
 package io.nodewright.engine.internal.cache;
 
-import io.nodewright.engine.internal.admission.RolloutNodes;
-import io.nodewright.engine.internal.admission.Slot;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.plan.NodePlan;
-import io.nodewright.engine.internal.plan.SharedState;
+import io.nodewright.engine.internal.plan.NodePlanner;
+import io.nodewright.engine.internal.plan.job.SharedState;
+import io.nodewright.engine.internal.scheduling.NodeAdmission;
+import io.nodewright.engine.internal.scheduling.RolloutNodes;
 import io.nodewright.engine.rollout.RolloutNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ final class NodeClass {
   private final RolloutNode rollout;
   private final List<Variant> variants = new ArrayList<>(2);
 
-  private record Variant(Slot slot, Optional<NodePlan> plan) {}
+  private record Variant(NodeAdmission slot, Optional<NodePlan> plan) {}
 
   NodeClass(NodeContext first) {
     this.first = first;
@@ -36,7 +37,7 @@ final class NodeClass {
   }
 
   /// The plan forevery member with this slot; empty if each needs its own.
-  Optional<NodePlan> plan(Slot slot, SharedState shared) {
+  Optional<NodePlan> plan(NodeAdmission slot, SharedState shared) {
     for (Variant variant : variants) {
       if (Objects.equals(variant.slot(), slot)) {
         return variant.plan();
@@ -47,7 +48,7 @@ final class NodeClass {
       return Optional.empty();
     }
     Optional<NodePlan> plan =
-        Optional.of(NodePlan.of(first, slot, shared))
+        Optional.of(NodePlanner.plan(first, slot, shared))
             .filter(each -> CachedNode.reusable(first, each));
     variants.add(new Variant(slot, plan));
     return plan;

@@ -41,7 +41,7 @@ public record Validity(FleetSnapshot seen, Instant from, Instant deadline) {
         && seen.refusals().equals(refusals)
         && seen.busyNodes().equals(busyNodes)
         && seen.pods().equals(pods)
-        && seen.told().equals(told);
+        && seen.emittedEvents().equals(told);
   }
 
   /// The deadline or the next resync, whichever is earlier.

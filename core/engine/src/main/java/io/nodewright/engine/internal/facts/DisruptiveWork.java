@@ -53,6 +53,6 @@ public final class DisruptiveWork {
         && entry != null
         && entry.stage() == job.key().stage()
         && !entry.configOutdated(spec)
-        && OwedInterrupt.needsQuietNode(spec, entry, List.of());
+        && OwedInterrupt.needsDrain(spec, entry, List.of());
   }
 }

@@ -1,6 +1,5 @@
 package io.nodewright.engine.internal.facts;
 
-import io.nodewright.engine.drain.Barrier;
 import io.nodewright.engine.drain.BlockReason;
 import io.nodewright.engine.drain.CordonFacts;
 import io.nodewright.engine.drain.CordonStep;
@@ -11,6 +10,7 @@ import io.nodewright.engine.drain.DrainStep;
 import io.nodewright.engine.drain.PodClass;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.drain.ProtectedPods;
 import io.nodewright.engine.drain.QuietStep;
 import io.nodewright.engine.drain.TolerantPods;
 import io.nodewright.engine.interrupt.OwedInterrupt;
@@ -70,7 +70,7 @@ public final class DrainReadiness {
     List<PodView> pods =
         new ArrayList<>(context.seen().pods().onNodes().getOrDefault(node.name(), List.of()));
     guarded().ifPresent(seen -> pods.addAll(seen.onNodes().getOrDefault(node.name(), List.of())));
-    return Barrier.holding(selector, pods);
+    return ProtectedPods.holding(selector, pods);
   }
 
   /// How far the node is.
@@ -184,7 +184,7 @@ public final class DrainReadiness {
   }
 
   private boolean needsDrain(PackageSpec spec, PackageRecord record) {
-    return OwedInterrupt.needsQuietNode(spec, record, node.changedKeys(spec))
+    return OwedInterrupt.needsDrain(spec, record, node.changedKeys(spec))
         && runnable(spec, record)
         && fits(record)
         && context.configMapRefusal(spec.ref()).isEmpty(); // it could not begin
@@ -208,7 +208,7 @@ public final class DrainReadiness {
   }
 
   private boolean runnable(PackageSpec spec, PackageRecord record) {
-    if (record.stage().inUninstallLane()) {
+    if (record.stage().isUninstall()) {
       return DependencyGraph.dependentsToGoFirst(
               spec, node.packages(), node.entries(), context.view().deleting())
           .isEmpty();

@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.gate.TaintStep;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobFate;
@@ -112,7 +113,7 @@ public final class NodeContext {
     return jobs().stream()
         .filter(
             job ->
-                job.atWork() || (job.unfinished() && job.key().nodeWright().equals(context.name())))
+                job.active() || (job.unfinished() && job.key().nodeWright().equals(context.name())))
         .toList();
   }
 
@@ -240,30 +241,25 @@ public final class NodeContext {
     return new Action.Subject.OfNode(name(), node().uid());
   }
 
-  /// An event on the node, related to the NodeWright.
-  public Action.RecordEvent event(boolean warning, String reason, String action, String note) {
-    return new Action.RecordEvent(
-        new Action.Event(
-            asEventSubject(),
-            context.asEventSubject(),
-            warning,
-            reason,
-            action,
-            note,
-            context.now()));
+  /// An event about this node, for each object that its type is recorded on.
+  public List<Action> events(EventType type, String note) {
+    return events(type, type.action(), note);
   }
 
-  /// An event on the NodeWright, related to the node.
-  public Action.RecordEvent eventOnNodeWright(
-      boolean warning, String reason, String action, String note) {
-    return new Action.RecordEvent(
-        new Action.Event(
-            context.asEventSubject(),
-            asEventSubject(),
-            warning,
-            reason,
-            action,
-            note,
-            context.now()));
+  /// As [#events(EventType, String)], for a type whose action varies.
+  public List<Action> events(EventType type, String action, String note) {
+    Action.Subject nodeWright = context.asEventSubject();
+    Action onNode =
+        new Action.RecordEvent(
+            type.event(action, asEventSubject(), nodeWright, note, context.now()));
+    Action onNodeWright =
+        new Action.RecordEvent(
+            type.event(action, nodeWright, asEventSubject(), note, context.now()));
+    return switch (type.on()) {
+      case NODE -> List.of(onNode);
+      case NODEWRIGHT -> List.of(onNodeWright);
+      case BOTH -> List.of(onNode, onNodeWright);
+      case POLICY, LEGACY -> throw new IllegalArgumentException(type + " is not about a node");
+    };
   }
 }

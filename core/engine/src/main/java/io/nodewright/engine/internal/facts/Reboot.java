@@ -43,7 +43,7 @@ public final class Reboot {
   private boolean uninstalling() {
     return node.facts().packages().uninstalling()
         || node.ownJobs().stream()
-            .anyMatch(job -> job.unfinished() && job.key().stage().inUninstallLane());
+            .anyMatch(job -> job.unfinished() && job.key().stage().isUninstall());
   }
 
   /// Whether the node has another boot ID than the NodeWright handled last; a first sight is none.

@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.lifecycle.DependencyGraph;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -224,7 +225,7 @@ public final class ReconcileContext {
 
   /// What the last decision told of and still stands.
   public SortedMap<String, String> emittedBefore() {
-    return seen.told().getOrDefault(name(), Collections.emptySortedMap());
+    return seen.emittedEvents().getOrDefault(name(), Collections.emptySortedMap());
   }
 
   /// Whether any package of the spec may ever owe an interrupt.
@@ -274,9 +275,13 @@ public final class ReconcileContext {
   }
 
   /// An event on the NodeWright.
-  public Action.RecordEvent event(boolean warning, String reason, String action, String note) {
+  public Action event(EventType type, String note) {
+    return event(type, type.action(), note);
+  }
+
+  /// An event on the NodeWright, of a type whose action varies.
+  public Action event(EventType type, String action, String note) {
     return new Action.RecordEvent(
-        new Action.Event(
-            asEventSubject(), new Action.Subject.Nobody(), warning, reason, action, note, now));
+        type.event(action, asEventSubject(), new Action.Subject.Nobody(), note, now));
   }
 }

@@ -2,10 +2,11 @@ package io.nodewright.engine.internal.plan;
 
 import io.nodewright.engine.drain.DrainStep;
 import io.nodewright.engine.drain.QuietStep;
-import io.nodewright.engine.internal.admission.Slot;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.job.StuckPods;
+import io.nodewright.engine.internal.scheduling.NodeAdmission;
 import io.nodewright.engine.interrupt.InterruptResult;
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -55,7 +56,7 @@ public final class RequeueAfter {
   }
 
   /// When what is seen on a node may mean something else by time alone; [Instant#MAX] when never.
-  static Instant changesAt(NodeContext node, Slot slot) {
+  static Instant changesAt(NodeContext node, NodeAdmission slot) {
     Earliest next = new Earliest(node.context().now(), Instant.MAX);
     next.orAt(slot.holds().until());
     next.orAt(node.health().changesAt());

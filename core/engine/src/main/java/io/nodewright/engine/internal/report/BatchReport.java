@@ -1,9 +1,11 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.action.Action;
-import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.NodePlan;
+import io.nodewright.engine.internal.scheduling.Batches;
+import io.nodewright.engine.internal.scheduling.StopCheck;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.BatchNews;
 import io.nodewright.engine.rollout.BatchState;
@@ -93,7 +95,7 @@ record BatchReport(ReconcileContext context, Batches batches) {
                     compartment.matched()));
           }
         });
-    return items.isEmpty() ? "" : String.join("; ", items) + "; " + batches.stopRemedy();
+    return items.isEmpty() ? "" : String.join("; ", items) + "; " + new StopCheck(context).remedy();
   }
 
   private int erroring(String compartment, ByName<NodePlan> plans) {
@@ -116,7 +118,7 @@ record BatchReport(ReconcileContext context, Batches batches) {
   /// Events of the batches.
   List<Action> events() {
     List<Action> events = new ArrayList<>();
-    for (BatchNews news : batches.step().news()) {
+    for (BatchNews news : batches.step().events()) {
       events.add(event(news));
     }
     return events;
@@ -126,16 +128,12 @@ record BatchReport(ReconcileContext context, Batches batches) {
     return switch (news) {
       case BatchNews.Started(String compartment, int batch, List<String> nodes) ->
           context.event(
-              false,
-              "Batch",
-              "BatchStarted",
+              EventType.BATCH_STARTED,
               "compartment %s batch %d: %d nodes (%s)"
                   .formatted(compartment, batch, nodes.size(), Texts.some(nodes)));
       case BatchNews.Evaluated batch ->
           context.event(
-              !batch.passed(),
-              "Batch",
-              batch.passed() ? "BatchCompleted" : "BatchFailed",
+              batch.passed() ? EventType.BATCH_COMPLETED : EventType.BATCH_FAILED,
               "compartment %s batch %d: %d complete, %d failed, %d blocked, score %d%% (threshold %d%%)"
                   .formatted(
                       batch.compartment(),
@@ -151,17 +149,13 @@ record BatchReport(ReconcileContext context, Batches batches) {
               int failedNodes,
               int population) ->
           context.event(
-              true,
-              "Batch",
-              "RolloutStopped",
+              EventType.ROLLOUT_STOPPED,
               stoppedText(compartment, failedBatches, failedNodes, population)
                   + "; "
-                  + batches.stopRemedy());
+                  + new StopCheck(context).remedy());
       case BatchNews.Removed(String compartment) ->
           context.event(
-              true,
-              "Batch",
-              "CompartmentRemoved",
+              EventType.COMPARTMENT_REMOVED,
               "compartment " + compartment + " is gone, its batch state was dropped");
     };
   }

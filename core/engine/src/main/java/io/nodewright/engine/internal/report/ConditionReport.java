@@ -6,9 +6,9 @@ import io.nodewright.engine.internal.facts.Deletion.DeletionHold;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.plan.DependencyWait;
-import io.nodewright.engine.internal.plan.DrainWait;
 import io.nodewright.engine.internal.plan.PlannedNode;
+import io.nodewright.engine.internal.plan.drain.DrainWait;
+import io.nodewright.engine.internal.plan.stage.DependencyWait;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -140,7 +140,7 @@ final class ConditionReport {
       NodeContext node = each.node();
       // The blockers of a held node go stale. With unreadable state they are all that is known.
       boolean current =
-          each.holds().open()
+          each.holds().isOpen()
               || each.holds().has(Reason.STATE_UNREADABLE)
               || DrainWait.outlastsHold(node, each.holds());
       if (current && !node.record().drainBlocked().isEmpty()) {

@@ -1,9 +1,10 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.plan.ConfigGates;
+import io.nodewright.engine.internal.plan.config.ConfigGates;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.ArrayList;
@@ -29,9 +30,7 @@ final class GenerationEvents {
       return events;
     }
     for (PackageSpec spec : context.packages().values()) {
-      gates
-          .held(spec)
-          .ifPresent(why -> events.add(event(false, "Config", "ConfigHeld", spec, why)));
+      gates.held(spec).ifPresent(why -> events.add(event(EventType.CONFIG_HELD, spec, why)));
       if (context.uninstalls(spec) && !context.view().deleting()) {
         uninstall(spec, events);
       }
@@ -44,18 +43,14 @@ final class GenerationEvents {
         .noneMatch(node -> CurrentRecords.named(node.entries(), spec.name()).isPresent())) {
       events.add(
           event(
-              false,
-              "Apply",
-              "UninstallNothingRecorded",
+              EventType.UNINSTALL_NOTHING_RECORDED,
               spec,
               "uninstall is requested, but no node has a record of it; it is not installed"
                   + " while uninstall.apply is true"));
     }
   }
 
-  private Action event(
-      boolean warning, String reason, String action, PackageSpec spec, String what) {
-    return context.event(
-        warning, reason, action, "Package [%s]: %s".formatted(spec.ref().shown(), what));
+  private Action event(EventType type, PackageSpec spec, String what) {
+    return context.event(type, "Package [%s]: %s".formatted(spec.ref().shown(), what));
   }
 }

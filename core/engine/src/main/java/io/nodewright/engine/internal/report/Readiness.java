@@ -3,7 +3,7 @@ package io.nodewright.engine.internal.report;
 import io.nodewright.engine.configgate.ConfigBounds;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.plan.ConfigGates;
+import io.nodewright.engine.internal.plan.config.ConfigGates;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.RolloutStep;
 import io.nodewright.engine.status.Conditions;

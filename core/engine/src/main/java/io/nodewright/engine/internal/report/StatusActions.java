@@ -1,13 +1,15 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.StageJob;
-import io.nodewright.engine.internal.admission.StopRecord;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.plan.ConfigGates;
-import io.nodewright.engine.internal.plan.OwnedConfigMaps;
 import io.nodewright.engine.internal.plan.PlannedNode;
+import io.nodewright.engine.internal.plan.cleanup.OwnedConfigMaps;
+import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.scheduling.BudgetMessages;
+import io.nodewright.engine.internal.scheduling.StopRecord;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.Conditions;
 import io.nodewright.engine.status.HeldNodes;
@@ -15,6 +17,7 @@ import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Severity;
+import io.nodewright.engine.status.WaitSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +57,7 @@ public final class StatusActions {
           String stage = step.substring(bar + 1);
           own.add(
               context.event(
-                  false,
-                  "Apply",
+                  EventType.STAGES_STARTED,
                   stage,
                   "Applying package [%s] to node [%s] stage [%s]"
                       .formatted(step.substring(0, bar), Texts.some(nodes), stage)));
@@ -87,7 +89,9 @@ public final class StatusActions {
       own.addAll(change.drainWarnings().stream().map(this::drainWarnings).toList());
       change
           .transitionNote()
-          .ifPresent(note -> own.add(context.event(false, "State", status.status().word(), note)));
+          .ifPresent(
+              note ->
+                  own.add(context.event(EventType.STATUS_CHANGED, status.status().word(), note)));
       own.addAll(rollout.events());
       warn(change);
     }
@@ -95,8 +99,11 @@ public final class StatusActions {
 
   /// What holds drains, when it begins to.
   private Action drainWarnings(Condition condition) {
-    String action = condition.type().equals("DrainBlocked") ? "DrainBlocked" : condition.reason();
-    return context.event(true, "Drain", action, condition.message());
+    return context.event(
+        condition.type().equals("DrainBlocked")
+            ? EventType.DRAIN_BLOCKED
+            : EventType.BLOCKED_BY_PROTECTED_PODS,
+        condition.message());
   }
 
   /// Reports what keeps a deleted NodeWright from releasing its nodes. The rest of the status stays
@@ -119,9 +126,10 @@ public final class StatusActions {
                     "DeletionBlocked",
                     true,
                     wait.reason().word(),
-                    wait.message() + "; " + wait.release()));
-    HeldNodes.of(before).update(conditions, verdicts, context.now());
-    PublishedStatus status = before.withConditions(conditions.all());
+                    wait.message() + "; " + wait.remedy()));
+    List<WaitSummary> waits = HeldNodes.of(before).summarize(verdicts, context.now());
+    HeldNodes.setCondition(conditions, waits);
+    PublishedStatus status = before.toBuilder().conditions(conditions.all()).waits(waits).build();
     StatusChange change = new StatusChange(before, status);
     if (change.any()) {
       own.add(new Action.WriteStatus(context.view(), status, true));
@@ -132,15 +140,21 @@ public final class StatusActions {
 
   private void warn(StatusChange change) {
     for (Condition condition : change.warnings()) {
-      String action = condition.type().equals("DeletionBlocked") ? "Finalize" : condition.reason();
-      own.add(context.event(true, condition.type(), action, condition.message()));
+      own.add(
+          switch (condition.type()) {
+            case BudgetMessages.CONDITION ->
+                context.event(EventType.BUDGET_EXHAUSTED, condition.reason(), condition.message());
+            case UnsupportedNodes.CONDITION ->
+                context.event(EventType.UNSUPPORTED_NODES, condition.message());
+            default -> context.event(EventType.DELETION_BLOCKED, condition.message());
+          });
     }
     for (Verdict wait : change.newWaits()) {
       own.add(
           context.event(
-              wait.reason().severity() != Severity.HELD,
-              "Wait",
-              HeldNodes.CONDITION,
+              wait.reason().severity() == Severity.HELD
+                  ? EventType.NODES_HELD
+                  : EventType.NODES_BLOCKED,
               HeldNodes.describe(wait)));
     }
   }

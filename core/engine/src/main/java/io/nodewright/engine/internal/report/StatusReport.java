@@ -1,16 +1,16 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.action.Action;
-import io.nodewright.engine.internal.admission.Batches;
-import io.nodewright.engine.internal.admission.BudgetMessages;
 import io.nodewright.engine.internal.facts.Deletion;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Reboot;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.plan.ConfigGates;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlans;
+import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.scheduling.Batches;
+import io.nodewright.engine.internal.scheduling.BudgetMessages;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -25,6 +25,7 @@ import io.nodewright.engine.status.PublishedStatus.CompartmentStatus;
 import io.nodewright.engine.status.RollUp;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.WaitSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -122,7 +123,8 @@ public final class StatusReport {
                 new Deletion(scope).hold());
     PackageConditions.addTo(conditions, context, planned.individual());
     BudgetMessages.addTo(conditions, rollout.step().holds());
-    String held = HeldNodes.of(before).update(conditions, verdicts, context.now());
+    List<WaitSummary> waits = HeldNodes.of(before).summarize(verdicts, context.now());
+    String held = HeldNodes.setCondition(conditions, waits);
     Optional<Readiness.Stall> stall =
         readiness.stall(status, nodes.statuses(), rollout.step(), stopped, held);
     readiness.addTo(conditions, stall);
@@ -141,7 +143,8 @@ public final class StatusReport {
         nodeOrder(membership),
         bootIds(),
         ConfigUpdates.of(scope),
-        compartments);
+        compartments,
+        waits);
   }
 
   private Status status(EnumSet<Status> ofNodes, boolean everyNodeComplete) {

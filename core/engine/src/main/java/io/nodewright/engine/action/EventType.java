@@ -1,0 +1,196 @@
+package io.nodewright.engine.action;
+
+import java.time.Instant;
+
+/// Every event that the operator emits. `docs/reference/events.md` is generated from this enum and
+/// its comments.
+public enum EventType {
+  /// A stage starts. The action is the stage.
+  STAGE_STARTED(Type.NORMAL, On.NODE, "Apply", ""),
+  /// A stage starts on some nodes. The action is the stage.
+  STAGES_STARTED(Type.NORMAL, On.NODEWRIGHT, "Apply", ""),
+  /// A package's state changes. The action is its stage.
+  PACKAGE_STATE_CHANGED(Type.NORMAL, On.NODE, "Apply", ""),
+  /// No node has the package to uninstall.
+  UNINSTALL_NOTHING_RECORDED(Type.NORMAL, On.NODEWRIGHT, "Apply", "UninstallNothingRecorded"),
+  /// An interrupt left the spec before the uninstall ran it.
+  UNINSTALL_INTERRUPT_DROPPED(Type.WARNING, On.BOTH, "Apply", "UninstallInterruptDropped"),
+  /// The kubelet cannot start a container of a stage.
+  CONTAINER_NOT_STARTED(Type.WARNING, On.BOTH, "Apply", "ContainerNotStarted"),
+  /// A Job has had no pod for two minutes.
+  POD_REJECTED(Type.WARNING, On.BOTH, "Apply", "PodRejected"),
+  /// The API server rejects a Job.
+  JOB_REJECTED(Type.WARNING, On.BOTH, "Apply", "JobRejected"),
+  /// The API server rejects a ConfigMap.
+  CONFIG_MAP_REJECTED(Type.WARNING, On.BOTH, "Apply", "ConfigMapRejected"),
+  /// A stage's pod cannot pull an image.
+  IMAGE_PULL_FAILED(Type.WARNING, On.NODEWRIGHT, "ImagePullFailed", "Apply"),
+  /// Another object has the name of a Job or ConfigMap.
+  NAME_CONFLICT(Type.WARNING, On.NODEWRIGHT, "NameConflict", "NameConflict"),
+  /// The status changes. The action is the new status.
+  STATUS_CHANGED(Type.NORMAL, On.NODEWRIGHT, "State", ""),
+  /// The node is complete.
+  NODE_COMPLETE(Type.NORMAL, On.NODE, "State", "Complete"),
+  /// A stage has exhausted its retries.
+  STAGE_FAILED(Type.WARNING, On.BOTH, "State", "StageFailed"),
+  /// The node's state annotation cannot be parsed.
+  NODE_STATE_MALFORMED(Type.WARNING, On.NODE, "State", "NodeStateMalformed"),
+  /// A batch is admitted.
+  BATCH_STARTED(Type.NORMAL, On.NODEWRIGHT, "Batch", "BatchStarted"),
+  /// A batch has met its `batchThreshold`.
+  BATCH_COMPLETED(Type.NORMAL, On.NODEWRIGHT, "Batch", "BatchCompleted"),
+  /// A batch has missed its `batchThreshold`.
+  BATCH_FAILED(Type.WARNING, On.NODEWRIGHT, "Batch", "BatchFailed"),
+  /// A compartment has reached its `failureThreshold`.
+  ROLLOUT_STOPPED(Type.WARNING, On.NODEWRIGHT, "Batch", "RolloutStopped"),
+  /// A compartment with batch state left the policy.
+  COMPARTMENT_REMOVED(Type.WARNING, On.NODEWRIGHT, "Batch", "CompartmentRemoved"),
+  /// A `configMap` edit has to wait.
+  CONFIG_HELD(Type.NORMAL, On.NODEWRIGHT, "Config", "ConfigHeld"),
+  /// A `configMap` edit is delivered.
+  CONFIG_APPLIED(Type.NORMAL, On.NODEWRIGHT, "Config", "ConfigApplied"),
+  /// The config that nodes ran with is lost.
+  CONFIG_NOT_KNOWN(Type.WARNING, On.NODEWRIGHT, "Config", "ConfigNotKnown"),
+  /// The operator cordons the node.
+  CORDONED(Type.NORMAL, On.NODE, "Cordon", "Cordon"),
+  /// A NodeWright releases its cordon.
+  UNCORDONED(Type.NORMAL, On.NODE, "Cordon", "Uncordon"),
+  /// The node was already cordoned, and will stay so.
+  EXTERNAL_CORDON(Type.NORMAL, On.NODE, "Cordon", "ExternalCordon"),
+  /// The NodeWright that cordoned the node no longer exists.
+  ORPHANED_CORDON(Type.WARNING, On.NODE, "Cordon", "OrphanedCordon"),
+  /// The drain has finished.
+  DRAINED(Type.NORMAL, On.NODE, "Drain", "Drained"),
+  /// A fallback replica starts before the operator's node is drained.
+  OPERATOR_FALLBACK(Type.NORMAL, On.NODE, "Drain", "OperatorFallback"),
+  /// Protected pods hold the drain.
+  PROTECTED_PODS_RUNNING(Type.WARNING, On.NODE, "Drain", "NonInterruptPodsRunning"),
+  /// Protected pods raise the `Blocked` condition.
+  BLOCKED_BY_PROTECTED_PODS(Type.WARNING, On.NODEWRIGHT, "Drain", "NonInterruptPodsRunning"),
+  /// The `DrainBlocked` condition is raised, or its reason changes.
+  DRAIN_BLOCKED(Type.WARNING, On.NODEWRIGHT, "Drain", "DrainBlocked"),
+  /// An eviction fails with an error.
+  EVICTION_FAILED(Type.WARNING, On.NODE, "Drain", "EvictionFailed"),
+  /// `drainConfig.timeout` has passed.
+  DRAIN_TIMEOUT(Type.WARNING, On.BOTH, "Drain", "DrainTimeout"),
+  /// A reboot will stop pods that tolerate the cordon.
+  PODS_NOT_DRAINED(Type.WARNING, On.BOTH, "Drain", "PodsNotDrained"),
+  /// A reboot starts with volumes still attached.
+  VOLUME_DETACH_TIMEOUT(Type.WARNING, On.BOTH, "Drain", "VolumeDetachTimeout"),
+  /// An interrupt Job has started.
+  INTERRUPT_STARTED(Type.NORMAL, On.BOTH, "Interrupt", "InterruptStarted"),
+  /// An interrupt has succeeded.
+  INTERRUPT_COMPLETED(Type.NORMAL, On.BOTH, "Interrupt", "InterruptCompleted"),
+  /// Reapplied packages already had their reboot.
+  REBOOT_SKIPPED(Type.NORMAL, On.BOTH, "Interrupt", "RebootSkipped"),
+  /// An interrupt has exhausted its restarts.
+  RESTART_LIMIT_EXCEEDED(Type.WARNING, On.BOTH, "Interrupt", "RestartLimitExceeded"),
+  /// An interrupt has exceeded its `stageTimeout`.
+  INTERRUPT_DEADLINE_EXCEEDED(Type.WARNING, On.BOTH, "Interrupt", "DeadlineExceeded"),
+  /// The node is still unreachable after an interrupt's deadline.
+  NODE_NEVER_BACK(Type.WARNING, On.BOTH, "Interrupt", "NodeNeverBack"),
+  /// `REAPPLY_ON_REBOOT` resets a rebooted node.
+  REBOOT_RESET(Type.NORMAL, On.BOTH, "Reboot", "Reset"),
+  /// The runtime-required taint is added.
+  TAINTED(Type.NORMAL, On.NODE, "AutoTaint", "Tainted"),
+  /// The runtime-required taint is removed.
+  UNTAINTED(Type.NORMAL, On.NODE, "AutoTaint", "Untainted"),
+  /// The API server rejects the taint.
+  TAINT_FAILED(Type.WARNING, On.NODE, "AutoTaint", "Taint"),
+  /// `status.waits` gains a reason with the severity `held`.
+  NODES_HELD(Type.NORMAL, On.NODEWRIGHT, "Wait", "NodesHeld"),
+  /// `status.waits` gains a more severe reason.
+  NODES_BLOCKED(Type.WARNING, On.NODEWRIGHT, "Wait", "NodesHeld"),
+  /// The condition is raised. The action is its reason.
+  BUDGET_EXHAUSTED(Type.WARNING, On.NODEWRIGHT, "BudgetExhausted", ""),
+  /// A selected node does not run Linux.
+  UNSUPPORTED_NODES(Type.WARNING, On.NODEWRIGHT, "UnsupportedNodes", "NotLinux"),
+  /// The finalizer cannot proceed.
+  DELETION_BLOCKED(Type.WARNING, On.NODEWRIGHT, "DeletionBlocked", "Finalize"),
+  /// An override begins or changes.
+  OVERRIDE_ACTIVE(Type.WARNING, On.POLICY, "OverrideActive", "Override"),
+  /// The override has ended.
+  OVERRIDE_ENDED(Type.NORMAL, On.POLICY, "OverrideEnded", "Override"),
+  /// The policy selects no node.
+  NO_NODES_SELECTED(Type.WARNING, On.POLICY, "NoNodesSelected", "Validate"),
+  /// No selected node has the topology label.
+  TOPOLOGY_KEY_MISSING(Type.WARNING, On.POLICY, "TopologyKeyMissing", "Validate"),
+  /// A node check fails on every node that was tried.
+  FAILED_ON_ALL_NODES(Type.WARNING, On.POLICY, "FailedOnAllNodes", "Validate"),
+  /// A Node was deleted during its work, and keeps its slot.
+  NODE_MISSING(Type.WARNING, On.POLICY, "NodeMissing", "Allocate"),
+  /// The Skyhook's node state was copied.
+  ADOPTED(Type.NORMAL, On.NODEWRIGHT, "Migration", "Adopted"),
+  /// The Skyhook's package pods are still running.
+  WAITING_FOR_PODS(Type.NORMAL, On.NODEWRIGHT, "Migration", "WaitingForPods"),
+  /// The Skyhook's node state was removed after the rollback window.
+  PRUNED(Type.NORMAL, On.NODEWRIGHT, "Migration", "Pruned"),
+  /// A legacy resource cannot be converted.
+  MIRROR_FAILED(Type.WARNING, On.LEGACY, "MirrorFailed", "Mirror");
+
+  private enum Type {
+    NORMAL,
+    WARNING
+  }
+
+  /// The objects that an event is recorded on.
+  public enum On {
+    NODE,
+    NODEWRIGHT,
+    /// Once on the Node and once on the NodeWright.
+    BOTH,
+    /// A MaintenancePolicy.
+    POLICY,
+    /// A Skyhook or its DeploymentPolicy.
+    LEGACY
+  }
+
+  private final Type type;
+  private final On on;
+  private final String reason;
+  private final String action;
+
+  EventType(Type type, On on, String reason, String action) {
+    this.type = type;
+    this.on = on;
+    this.reason = reason;
+    this.action = action;
+  }
+
+  public boolean warning() {
+    return type == Type.WARNING;
+  }
+
+  public On on() {
+    return on;
+  }
+
+  public String reason() {
+    return reason;
+  }
+
+  /// Empty if each event has its own.
+  public String action() {
+    return action;
+  }
+
+  /// An event of this type.
+  public Action.Event event(
+      Action.Subject regarding, Action.Subject related, String note, Instant at) {
+    return event(action, regarding, related, note, at);
+  }
+
+  /// An event of a type whose action varies.
+  public Action.Event event(
+      String eventAction,
+      Action.Subject regarding,
+      Action.Subject related,
+      String note,
+      Instant at) {
+    if (eventAction.isEmpty() || !(action.isEmpty() || action.equals(eventAction))) {
+      throw new IllegalArgumentException(
+          "%s cannot have the action '%s'".formatted(this, eventAction));
+    }
+    return new Action.Event(regarding, related, warning(), reason, eventAction, note, at);
+  }
+}

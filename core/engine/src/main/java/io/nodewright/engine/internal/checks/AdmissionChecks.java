@@ -1,0 +1,182 @@
+package io.nodewright.engine.internal.checks;
+
+import io.nodewright.engine.gate.TaintStep;
+import io.nodewright.engine.internal.facts.Deletion;
+import io.nodewright.engine.internal.facts.Deletion.DeletionHold;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.maintenance.DrainTurnCheck;
+import io.nodewright.engine.internal.maintenance.MaintenanceCheck;
+import io.nodewright.engine.internal.maintenance.NewNodePods;
+import io.nodewright.engine.internal.maintenance.OrderBypass;
+import io.nodewright.engine.internal.maintenance.UnhealthyNodeCheck;
+import io.nodewright.engine.internal.scheduling.Admission;
+import io.nodewright.engine.internal.scheduling.Admission.Effect;
+import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.internal.scheduling.AdmissionCheck;
+import io.nodewright.engine.internal.scheduling.Checks;
+import io.nodewright.engine.internal.scheduling.StopCheck;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Everything that can hold a node. To add a check, implement [AdmissionCheck] or [BatchCheck] and
+/// list it here.
+public final class AdmissionChecks {
+  private AdmissionChecks() {}
+
+  /// The checks for one reconcile. [Batches] chooses among the nodes that the node checks leave
+  /// eligible.
+  public static Checks of(Scope scope) {
+    return new Checks(nodeChecks(scope), List.of(new StopCheck(scope.context())));
+  }
+
+  private static List<AdmissionCheck> nodeChecks(Scope scope) {
+    ReconcileContext context = scope.context();
+    List<AdmissionCheck> checks =
+        List.of(
+            AdmissionChecks::stateReadable,
+            AdmissionChecks::runtimeTaintInPlace,
+            AdmissionChecks::rebootHandled,
+            everyNode(notPaused(context)),
+            everyNode(notDisabled(context)),
+            everyNode(deletionMayProceed(scope)),
+            everyNode(specValid(context)),
+            AdmissionChecks::notIgnored,
+            AdmissionChecks::taintsTolerated,
+            AdmissionChecks::namesAvailable,
+            AdmissionChecks::predecessorsComplete,
+            everyNode(policyExists(context)));
+    if (!MaintenanceCheck.applies(context)) {
+      return checks;
+    }
+    List<AdmissionCheck> all = new ArrayList<>(checks);
+    all.add(new NewNodePods(scope));
+    all.add(new UnhealthyNodeCheck(scope));
+    all.add(new DrainTurnCheck(scope, List.copyOf(all)));
+    all.add(new MaintenanceCheck(scope, List.copyOf(all)));
+    return all;
+  }
+
+  private static AdmissionCheck everyNode(Admission result) {
+    return _ -> result;
+  }
+
+  private static Admission stateReadable(NodeContext node) {
+    return node.unreadable().isPresent()
+        ? new Held(
+            Effect.SKIP,
+            Reason.STATE_UNREADABLE,
+            "its state annotation cannot be parsed: " + node.unreadable().get(),
+            "repair or remove the annotation nodeState_" + node.context().name() + " on the node")
+        : Admission.OPEN;
+  }
+
+  private static Admission runtimeTaintInPlace(NodeContext node) {
+    return node.taintStep() instanceof TaintStep.Apply(List<String> owners)
+        ? new Held(
+            Effect.DELAY,
+            Reason.WAITS_FOR_TAINT,
+            "the node was rebooted; adding the runtime-required taint for "
+                + String.join(", ", owners),
+            "")
+        : Admission.OPEN;
+  }
+
+  private static Admission rebootHandled(NodeContext node) {
+    return node.reboot().due()
+        ? new Held(
+            Effect.DELAY, Reason.REBOOTED, "the node was rebooted; its state is being reset", "")
+        : Admission.OPEN;
+  }
+
+  private static Admission notPaused(ReconcileContext context) {
+    return context.view().paused()
+        ? new Held(
+            Effect.SKIP, Reason.PAUSED, "the NodeWright is paused", "remove the pause annotation")
+        : Admission.OPEN;
+  }
+
+  private static Admission notDisabled(ReconcileContext context) {
+    return context.view().disabled()
+        ? new Held(
+            Effect.SKIP,
+            Reason.DISABLED,
+            "the NodeWright is disabled",
+            "remove the disable annotation")
+        : Admission.OPEN;
+  }
+
+  private static Admission specValid(ReconcileContext context) {
+    return context.specProblem().isPresent()
+        ? new Held(
+            Effect.DELAY, Reason.SPEC_UNUSABLE, context.specProblem().get(), "correct the spec")
+        : Admission.OPEN;
+  }
+
+  private static Admission notIgnored(NodeContext node) {
+    return node.ignored()
+        ? new Held(
+            Effect.BLOCK,
+            Reason.IGNORED,
+            "the node has the ignore label",
+            "remove the ignore label")
+        : Admission.OPEN;
+  }
+
+  private static Admission taintsTolerated(NodeContext node) {
+    return !node.untolerated().isEmpty()
+        ? new Held(
+            Effect.BLOCK,
+            Reason.TAINTED,
+            "taint " + node.untolerated().getFirst().shown() + " is not tolerated",
+            "remove the taint, or add it to additionalTolerations")
+        : Admission.OPEN;
+  }
+
+  private static Admission namesAvailable(NodeContext node) {
+    return node.nameTaken().isPresent()
+        ? new Held(
+            Effect.BLOCK,
+            Reason.NAME_TAKEN,
+            node.nameTaken().get().object() + ": " + node.nameTaken().get().message(),
+            "remove or rename that object")
+        : Admission.OPEN;
+  }
+
+  private static Admission predecessorsComplete(NodeContext node) {
+    if (node.order().isEmpty() || OrderBypass.passes(node)) {
+      return Admission.OPEN;
+    }
+    Held held =
+        new Held(
+            Effect.SKIP,
+            Reason.WAITS_FOR_ORDER,
+            node.order().get().why(),
+            "see NodeWright " + node.order().get().by());
+    return OrderBypass.releases(node) ? held.with(Admission.Option.RELEASE_CORDON) : held;
+  }
+
+  private static Admission policyExists(ReconcileContext context) {
+    return context.heldByPolicy()
+        ? new Held(
+            Effect.SKIP,
+            Reason.POLICY_MISSING,
+            "DeploymentPolicy \"" + context.view().spec().deploymentPolicy() + "\" not found",
+            "create the policy, or change spec.deploymentPolicy")
+        : Admission.OPEN;
+  }
+
+  private static Admission deletionMayProceed(Scope scope) {
+    // During a foreground deletion the garbage collector would delete each new Job in mid-run.
+    String collecting =
+        scope.context().view().deletingDependents()
+            ? "waiting for foreground deletion to remove the NodeWright's Jobs and ConfigMaps"
+            : "";
+    String cause = new Deletion(scope).hold().map(DeletionHold::message).orElse(collecting);
+    return cause.isEmpty()
+        ? Admission.OPEN
+        : new Held(Effect.DELAY, Reason.BEING_DELETED, cause, "");
+  }
+}

@@ -1,0 +1,188 @@
+package io.nodewright.engine.internal.maintenance;
+
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.scheduling.Admission;
+import io.nodewright.engine.internal.scheduling.Admission.Effect;
+import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.internal.scheduling.Admission.Option;
+import io.nodewright.engine.internal.scheduling.AdmissionCheck;
+import io.nodewright.engine.internal.scheduling.Batches;
+import io.nodewright.engine.internal.scheduling.Holds;
+import io.nodewright.engine.internal.scheduling.RolloutNodes;
+import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Holds a disruption until every MaintenancePolicy that selects the node has stored a slot for it.
+///
+/// Only running batch members request slots, so held nodes normally join a batch and queue there.
+/// While a compartment has a node that could proceed, its batches skip the held ones instead.
+public final class MaintenanceCheck implements AdmissionCheck {
+
+  private static final Set<Option> QUEUED = EnumSet.of(Option.QUEUE);
+  private static final Set<Option> WINDOW_CLOSED =
+      EnumSet.of(Option.QUEUE, Option.RELEASE_CORDON, Option.SUSPEND_DRAIN);
+
+  private final Scope scope;
+  private final List<PolicyLedger> ledgers;
+  private final Admission open;
+  private final List<Admission> results = new ArrayList<>();
+  private final ByName<String> compartmentOf;
+  private final SortedSet<String> canProceed = new TreeSet<>();
+
+  /// @param earlier the checks that take precedence
+  public MaintenanceCheck(Scope scope, List<AdmissionCheck> earlier) {
+    this.scope = scope;
+    compartmentOf = Batches.compartmentOfEachNode(scope);
+    FleetSnapshot seen = scope.context().seen();
+    ControlPlaneLimit controlPlane = new ControlPlaneLimit(seen);
+    seen.maintenancePolicies()
+        .values()
+        .forEach(policy -> controlPlane.count(policy.status().slots()));
+    ledgers =
+        seen.maintenancePolicies().values().stream()
+            .map(
+                policy ->
+                    new PolicyLedger(
+                        policy,
+                        policy.status().slots(),
+                        policy.status().healthFailure(),
+                        controlPlane,
+                        seen,
+                        scope.context().now()))
+            .toList();
+    open =
+        new Admission.Open(
+            ledgers.stream()
+                .map(PolicyLedger::validUntil)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX));
+    for (int i = 0; i < scope.nodes().size(); i++) {
+      NodeContext node = scope.nodes().value(i);
+      Admission result =
+          DisruptiveWork.governed(node, scope.representatives().value(i))
+              ? evaluate(node)
+              : Admission.OPEN;
+      results.add(result);
+      if (!obstructs(result)
+          && !canProceed.contains(compartmentOf.value(i))
+          && readyToStart(node, earlier)) {
+        canProceed.add(compartmentOf.value(i));
+      }
+    }
+  }
+
+  public static boolean applies(ReconcileContext context) {
+    return context.mayInterrupt() && !context.seen().maintenancePolicies().isEmpty();
+  }
+
+  @Override
+  public Admission check(NodeContext node) {
+    int position = scope.nodes().place(node.name());
+    Admission result = results.get(position);
+    if (!(result instanceof Held held)) {
+      return result;
+    }
+    boolean othersCanProceed = canProceed.contains(compartmentOf.value(position));
+    Effect effect = othersCanProceed && obstructs(held) ? Effect.SKIP : Effect.DELAY;
+    return new Held(
+        effect,
+        held.reason(),
+        held.cause(),
+        held.remedy(),
+        held.since(),
+        open.until(),
+        held.reason() == Reason.MAINTENANCE_WINDOW ? WINDOW_CLOSED : QUEUED);
+  }
+
+  /// Requests slots for the running members that need nothing else to be cordoned.
+  @Override
+  public void request(Batches batches, Requests requests) {
+    batches
+        .running()
+        .filter(i -> wantsSlot(scope.nodes().value(i), batches.holds(i)))
+        .mapToObj(scope.nodes()::name)
+        .forEach(requests.slots()::add);
+  }
+
+  private Admission evaluate(NodeContext node) {
+    NodeView view = node.node();
+    // A cordon annotation can outlive both the cordon and the slot, as on a node that was ignored.
+    boolean cordoned =
+        node.record().cordons()
+            && (view.unschedulable()
+                || ledgers.stream()
+                    .allMatch(each -> !each.selects(view) || each.slot(view.name()).isPresent()));
+    // A node that somebody returned to service has to be drained again, within a window.
+    if (begun(node)) {
+      return Admission.OPEN;
+    }
+    Admission result = open;
+    for (PolicyLedger ledger : ledgers) {
+      if (!ledger.selects(view)) {
+        continue;
+      }
+      if (cordoned) {
+        Optional<Reason> obstacle = ledger.obstacleToDrain(view);
+        if (obstacle.isPresent()) {
+          return ledger.hold(obstacle.get(), view);
+        }
+        continue;
+      }
+      Optional<Reason> obstacle = ledger.obstacle(view);
+      if (obstacle.isPresent()) {
+        return ledger.hold(obstacle.get(), view);
+      }
+      if (node.member() && !ledger.granted(view)) {
+        result = ledger.hold(Reason.MAINTENANCE_SLOT, view);
+      }
+    }
+    return result;
+  }
+
+  /// Whether disruptive work has begun under the present cordon.
+  static boolean begun(NodeContext node) {
+    return DisruptiveWork.begun(node) || (node.node().unschedulable() && remembersStart(node));
+  }
+
+  /// Earlier operators recorded the start only in the slot.
+  private static boolean remembersStart(NodeContext node) {
+    return node.context().seen().maintenancePolicies().values().stream()
+        .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
+        .anyMatch(
+            slot ->
+                slot.phase() == Phase.WORKING && slot.nodeWright().equals(node.context().name()));
+  }
+
+  static boolean readyToStart(NodeContext node, List<AdmissionCheck> earlier) {
+    return !node.settled() && RolloutNodes.idle(node) && Holds.of(node, earlier).isOpen();
+  }
+
+  /// Whether a result of [#evaluate] is more than the wait for a slot to be stored.
+  private static boolean obstructs(Admission result) {
+    return result instanceof Held held && held.reason() != Reason.MAINTENANCE_SLOT;
+  }
+
+  /// The allocator applies this check's holds too, so they do not keep a node from asking.
+  private boolean wantsSlot(NodeContext node, Holds holds) {
+    boolean onlyHeldHere = holds.all().stream().allMatch(check(node)::equals);
+    return onlyHeldHere
+        && (!node.record().cordons() || !holds.isOpen())
+        && DisruptiveWork.governed(node, node);
+  }
+}

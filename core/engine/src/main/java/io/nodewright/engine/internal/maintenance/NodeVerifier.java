@@ -1,0 +1,79 @@
+package io.nodewright.engine.internal.maintenance;
+
+import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.Verification.State;
+import io.nodewright.engine.snapshot.NodeView;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+
+/// Applies one policy's health checks, timeout and soak to a node whose work has ended.
+record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant now) {
+
+  /// The node's verification after the latest results.
+  Verification advance(NodeView node, MaintenanceSlot slot) {
+    Verification stored =
+        Objects.requireNonNullElse(node.verifications().get(policy.name()), fromSlot(slot));
+    String failure = failure(node, stored);
+    boolean same = failure.isEmpty() ? stored.state() == State.PASSED : stored.failing();
+    Instant since = same ? stored.since() : now.truncatedTo(ChronoUnit.SECONDS);
+    Duration timeout = policy.spec().healthTimeout();
+    State failing =
+        timeout.isPositive() && !now.isBefore(since.plus(timeout))
+            ? State.TIMED_OUT
+            : State.FAILING;
+    return new Verification(
+        stored.nodeWrights(),
+        failure.isEmpty() ? State.PASSED : failing,
+        since,
+        failure,
+        stored.reboot(),
+        // An invalid spec may have lost its terms.
+        policy.problems().isEmpty() ? Verification.Terms.of(policy.spec()) : stored.terms());
+  }
+
+  /// Whether the node has passed its checks and its soak.
+  boolean finished(Verification verification) {
+    return verification.state() == State.PASSED
+        && !now.isBefore(verification.since().plus(policy.spec().soak()));
+  }
+
+  /// Earlier operators kept this only in the slot, and the annotation is removed before the slot.
+  private Verification fromSlot(MaintenanceSlot slot) {
+    State state =
+        switch (slot.phase()) {
+          case SOAKING -> State.PASSED;
+          case UNHEALTHY -> State.FAILING;
+          case CLAIMED, WORKING, REVOKED, MISSING -> State.PENDING;
+        };
+    return new Verification(
+        List.of(slot.nodeWright()),
+        state,
+        slot.since(),
+        "",
+        Verification.Reboot.NONE,
+        Verification.Terms.of(policy.spec()));
+  }
+
+  private String failure(NodeView node, Verification stored) {
+    if (!node.ready()) {
+      return "NotReady";
+    }
+    if (!policy.problems().isEmpty()) {
+      return "the policy is invalid, and may have lost a check";
+    }
+    Verification.Reboot reboot = stored.reboot();
+    if (policy.spec().uncordonAfterHealthy()
+        && reboot.completed()
+        && !reboot.bootId().isEmpty()
+        && reboot.bootId().equals(node.bootId())) {
+      return "the Node's status is from before the reboot";
+    }
+    return health.nodeFailures().getOrDefault(node.name(), "");
+  }
+}

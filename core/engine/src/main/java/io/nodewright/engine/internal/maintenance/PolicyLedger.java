@@ -1,0 +1,243 @@
+package io.nodewright.engine.internal.maintenance;
+
+import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
+import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.Window;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// One MaintenancePolicy's accounts at one time. The admission check and the allocator both ask it
+/// whether a node may be disrupted, so they cannot disagree.
+final class PolicyLedger {
+  private final MaintenancePolicyView policy;
+  private final FleetSnapshot seen;
+  private final Instant now;
+  private final String healthFailure;
+  private final ControlPlaneLimit controlPlane;
+  private final Window.State window;
+  private final SortedMap<String, MaintenanceSlot> slots;
+  private final SortedSet<String> unavailable = new TreeSet<>();
+  private final SortedSet<String> domains = new TreeSet<>();
+
+  /// Thousands of nodes share each message.
+  private final SortedMap<Reason, Held> holds = new TreeMap<>();
+
+  private int selected;
+  private int withTopologyKey;
+
+  PolicyLedger(
+      MaintenancePolicyView policy,
+      SortedMap<String, MaintenanceSlot> slots,
+      String healthFailure,
+      ControlPlaneLimit controlPlane,
+      FleetSnapshot seen,
+      Instant now) {
+    this.controlPlane = controlPlane;
+    this.policy = policy;
+    this.seen = seen;
+    this.now = now;
+    this.healthFailure = healthFailure;
+    this.window = Window.stateOf(policy.spec().windows(), now);
+    this.slots = new TreeMap<>(slots);
+    unavailable.addAll(slots.keySet());
+    for (NodeView node : seen.nodes().values()) {
+      if (selects(node)) {
+        selected++;
+        withTopologyKey += node.labels().containsKey(policy.spec().topologyKey()) ? 1 : 0;
+        if (Unavailability.of(node).isPresent()) {
+          unavailable.add(node.name());
+        }
+      }
+    }
+    slots.forEach(
+        (name, slot) -> {
+          NodeView node = seen.nodes().get(name);
+          domains.add(node == null ? shown(slot.location().domain()) : domain(node));
+        });
+  }
+
+  /// Whether a disruption costs no further capacity. A departing node may still be serving.
+  static boolean outOfService(NodeView node) {
+    return node.unschedulable() || !node.ready();
+  }
+
+  MaintenancePolicyView policy() {
+    return policy;
+  }
+
+  boolean selects(NodeView node) {
+    return policy.spec().nodeSelector().matches(node.labels());
+  }
+
+  /// The nodes whose slot is [Phase#CLAIMED].
+  List<NodeView> claimed() {
+    return slots.keySet().stream()
+        .flatMap(name -> Stream.ofNullable(seen.nodes().get(name)))
+        .filter(node -> inPhase(node, Phase.CLAIMED))
+        .toList();
+  }
+
+  Optional<MaintenanceSlot> slot(String node) {
+    return Optional.ofNullable(slots.get(node));
+  }
+
+  private boolean inPhase(NodeView node, Phase phase) {
+    return slot(node.name()).filter(slot -> slot.phase() == phase).isPresent();
+  }
+
+  /// Whether the node's slot permits a drain. NodeWrights share the slot of a cordoned node.
+  boolean granted(NodeView node) {
+    return inPhase(node, Phase.CLAIMED) || (node.unschedulable() && inPhase(node, Phase.WORKING));
+  }
+
+  void put(NodeView node, MaintenanceSlot slot) {
+    MaintenanceSlot located = slot.at(MaintenanceSlot.Location.of(policy.spec(), node.labels()));
+    slots.put(node.name(), located);
+    controlPlane.count(node.name(), located);
+    unavailable.add(node.name());
+    domains.add(domain(node));
+    holds.clear();
+  }
+
+  private boolean windowClosed() {
+    return !window.open() && !overridden();
+  }
+
+  /// When a window or the override next changes the answers.
+  Instant validUntil() {
+    Instant expiry = policy.override().until();
+    return overridden() && expiry.isBefore(window.until()) ? expiry : window.until();
+  }
+
+  /// Why a disruption of the node may not start, whether or not it has a slot.
+  Optional<Reason> obstacle(NodeView node) {
+    return obstacleForAll()
+        // An alert may be about this very node, and must not hold its fix.
+        .filter(reason -> reason != Reason.MAINTENANCE_HEALTH || !failing(node))
+        .or(() -> exceededLimit(node))
+        .or(() -> quorum(node));
+  }
+
+  /// Why a node that is already cordoned may not begin its stages.
+  Optional<Reason> obstacleToDrain(NodeView node) {
+    if (!policy.readable()) {
+      return Optional.of(Reason.MAINTENANCE_POLICY_UNREADABLE);
+    }
+    return windowClosed() ? Optional.of(Reason.MAINTENANCE_WINDOW) : quorum(node);
+  }
+
+  private boolean failing(NodeView node) {
+    Verification verification = node.verifications().get(policy.name());
+    return verification != null && !verification.failure().isEmpty();
+  }
+
+  private Optional<Reason> quorum(NodeView node) {
+    return limitsIgnored() || controlPlane.blockers(node).isEmpty()
+        ? Optional.empty()
+        : Optional.of(Reason.MAINTENANCE_CONTROL_PLANE);
+  }
+
+  Optional<Reason> obstacleForAll() {
+    if (!policy.readable()) {
+      return Optional.of(Reason.MAINTENANCE_POLICY_UNREADABLE);
+    }
+    if (!policy.problems().isEmpty()) {
+      return Optional.of(Reason.MAINTENANCE_POLICY_INVALID);
+    }
+    if (windowClosed()) {
+      return Optional.of(Reason.MAINTENANCE_WINDOW);
+    }
+    return healthFailure.isEmpty() || overridden()
+        ? Optional.empty()
+        : Optional.of(Reason.MAINTENANCE_HEALTH);
+  }
+
+  private Optional<Reason> exceededLimit(NodeView node) {
+    boolean hasSlot = slots.containsKey(node.name());
+    boolean alreadyOut = outOfService(node) || inPhase(node, Phase.UNHEALTHY) || failing(node);
+    if (!hasSlot && slots.size() >= MaintenanceStatus.MAX_SLOTS) {
+      return Optional.of(Reason.MAINTENANCE_BUDGET);
+    }
+    if (limitsIgnored() || (alreadyOut && hasSlot)) {
+      return Optional.empty();
+    }
+    if (!alreadyOut && sizeWith(unavailable, node.name()) > limit()) {
+      return Optional.of(Reason.MAINTENANCE_BUDGET);
+    }
+    return sizeWith(domains, domain(node)) > policy.spec().maxDomains()
+        ? Optional.of(Reason.MAINTENANCE_TOPOLOGY)
+        : Optional.empty();
+  }
+
+  private static int sizeWith(SortedSet<String> set, String member) {
+    return set.size() + (set.contains(member) ? 0 : 1);
+  }
+
+  private String domain(NodeView node) {
+    return shown(node.labels().getOrDefault(policy.spec().topologyKey(), ""));
+  }
+
+  private static String shown(String domain) {
+    return domain.isEmpty() ? "<none>" : domain;
+  }
+
+  private int limit() {
+    return policy.spec().maxUnavailable().ceiling(selected);
+  }
+
+  boolean overridden() {
+    return policy.override().activeAt(now);
+  }
+
+  private boolean limitsIgnored() {
+    return overridden() && policy.override().ignoreLimits();
+  }
+
+  /// Describes a node's wait for this policy.
+  Held hold(Reason reason, NodeView node) {
+    return reason == Reason.MAINTENANCE_CONTROL_PLANE
+        ? messages().controlPlane(controlPlane.blockers(node))
+        : hold(reason);
+  }
+
+  Held hold(Reason reason) {
+    return holds.computeIfAbsent(reason, _ -> messages().of(reason));
+  }
+
+  private PolicyMessages messages() {
+    return new PolicyMessages(policy, seen, usage(), healthFailure, window.until());
+  }
+
+  /// The accounts as they stand.
+  ///
+  /// @param withTopologyKey how many selected nodes have the topology label
+  /// @param full whether `maxUnavailable` or the number of slots holds the next node
+  record Usage(
+      SortedMap<String, MaintenanceSlot> slots,
+      SortedSet<String> unavailable,
+      SortedSet<String> domains,
+      int selected,
+      int withTopologyKey,
+      int limit,
+      boolean full) {}
+
+  Usage usage() {
+    boolean full =
+        slots.size() >= MaintenanceStatus.MAX_SLOTS
+            || (selected > 0 && unavailable.size() >= limit() && !limitsIgnored());
+    return new Usage(slots, unavailable, domains, selected, withTopologyKey, limit(), full);
+  }
+}

@@ -1,0 +1,206 @@
+package io.nodewright.engine.internal.maintenance;
+
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.maintenance.Allocation;
+import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Allocates the slots of all MaintenancePolicies together. A node gets a slot in all of its
+/// policies or in none, and the NodeWright that was served least recently goes first.
+public final class SlotAllocator {
+  private final FleetSnapshot seen;
+  private final Instant now;
+  private final List<Account> accounts = new ArrayList<>();
+  private final SortedSet<String> granted = new TreeSet<>();
+  private final SortedMap<String, SortedMap<String, Verification>> unverified = new TreeMap<>();
+  private long lastTurn;
+
+  private record Account(PolicyLedger ledger, HealthFacts health, SortedMap<String, Long> turns) {}
+
+  /// One NodeWright's waiting nodes that have the same policies.
+  private record Request(String nodeWright, List<Account> accounts, Deque<NodeView> nodes) {
+    long lastServed() {
+      return accounts.stream()
+          .mapToLong(each -> each.turns().getOrDefault(nodeWright, 0L))
+          .max()
+          .orElse(0);
+    }
+  }
+
+  public SlotAllocator(FleetSnapshot seen, Map<String, HealthFacts> health, Instant now) {
+    this.seen = seen;
+    this.now = now;
+    SortedMap<String, ReconcileContext> nodeWrights = new TreeMap<>();
+    seen.nodeWrights()
+        .forEach((name, view) -> nodeWrights.put(name, new ReconcileContext(seen, view, now)));
+    ControlPlaneLimit controlPlane = new ControlPlaneLimit(seen);
+    for (MaintenancePolicyView policy : seen.maintenancePolicies().values()) {
+      HealthFacts facts = health.getOrDefault(policy.name(), HealthFacts.PASSING);
+      SlotLifecycle lifecycle = new SlotLifecycle(policy, facts, seen, nodeWrights, now);
+      SortedMap<String, MaintenanceSlot> slots =
+          policy.readable() ? lifecycle.advance() : new TreeMap<>();
+      controlPlane.count(slots);
+      lifecycle.changes().forEach((node, next) -> mark(node, policy.name(), next));
+      SortedMap<String, Long> turns = new TreeMap<>(policy.status().turns());
+      turns.keySet().retainAll(nodeWrights.keySet());
+      lastTurn = turns.values().stream().reduce(lastTurn, Math::max);
+      accounts.add(
+          new Account(
+              new PolicyLedger(policy, slots, facts.failure(), controlPlane, seen, now),
+              facts,
+              turns));
+    }
+  }
+
+  private void mark(String name, String policy, Optional<Verification> next) {
+    SortedMap<String, Verification> all =
+        unverified.computeIfAbsent(
+            name,
+            _ -> new TreeMap<>(Objects.requireNonNull(seen.nodes().get(name)).verifications()));
+    next.ifPresentOrElse(each -> all.put(policy, each), () -> all.remove(policy));
+  }
+
+  /// Serves the requests, and revokes the claims that nobody wants.
+  ///
+  /// @param wanted the nodes that wait for a slot, by NodeWright
+  public Allocation run(Map<String, List<String>> wanted) {
+    List<Request> requests = new ArrayList<>();
+    for (String nodeWright : seen.nodeWrights().keySet()) {
+      requests.addAll(requests(nodeWright, wanted.getOrDefault(nodeWright, List.of())));
+    }
+    while (!requests.isEmpty()) {
+      serve(
+          Collections.min(
+              requests,
+              Comparator.comparing(
+                      (Request each) -> suspended(each.nodes().getFirst(), each.nodeWright()))
+                  .thenComparingLong(Request::lastServed)));
+      requests.removeIf(request -> request.nodes().isEmpty());
+    }
+    accounts.forEach(account -> revokeUnused(account.ledger()));
+    return result();
+  }
+
+  private Collection<Request> requests(String nodeWright, List<String> nodes) {
+    SortedMap<String, Request> byPolicies = new TreeMap<>();
+    for (NodeView node :
+        nodes.stream()
+            .flatMap(name -> Stream.ofNullable(seen.nodes().get(name)))
+            .sorted(Comparator.comparing(each -> suspended(each, nodeWright)))
+            .toList()) {
+      if (!node.ignored()) {
+        List<Account> selecting =
+            accounts.stream().filter(each -> each.ledger().selects(node)).toList();
+        String key =
+            selecting.stream()
+                .map(each -> each.ledger().policy().name())
+                .collect(Collectors.joining(","));
+        byPolicies
+            .computeIfAbsent(key, _ -> new Request(nodeWright, selecting, new ArrayDeque<>()))
+            .nodes()
+            .add(node);
+      }
+    }
+    return byPolicies.values();
+  }
+
+  /// A node whose drain outlasted a window goes after those of all NodeWrights.
+  private static Instant suspended(NodeView node, String nodeWright) {
+    return node.record(nodeWright).rollout().value().drain().suspended();
+  }
+
+  /// Grants slots to the request's first node that all of its policies allow.
+  private void serve(Request request) {
+    while (!request.nodes().isEmpty()) {
+      NodeView node = request.nodes().removeFirst();
+      if (request.accounts().stream().allMatch(each -> each.ledger().obstacle(node).isEmpty())) {
+        granted.add(node.name());
+        request.accounts().forEach(account -> claim(account, node, request.nodeWright()));
+        return;
+      }
+    }
+  }
+
+  private void claim(Account account, NodeView node, String nodeWright) {
+    PolicyLedger ledger = account.ledger();
+    if (!ledger.granted(node)) {
+      boolean disrupted = ledger.slot(node.name()).filter(MaintenanceSlot::disrupted).isPresent();
+      ledger.put(node, SlotLifecycle.claim(nodeWright, disrupted, now));
+      account.turns().put(nodeWright, ++lastTurn);
+    }
+  }
+
+  /// A claim is never kept while its node waits for something else, which rules out deadlock.
+  private void revokeUnused(PolicyLedger ledger) {
+    for (NodeView node : ledger.claimed()) {
+      MaintenanceSlot slot = ledger.slot(node.name()).orElseThrow();
+      boolean draining =
+          node.record(slot.nodeWright()).cordons()
+              && seen.nodeWrights().containsKey(slot.nodeWright());
+      if (!draining && !granted.contains(node.name())) {
+        ledger.put(node, SlotLifecycle.revoke(slot, now));
+      }
+    }
+  }
+
+  private Allocation result() {
+    List<MaintenancePolicyView> updates = new ArrayList<>();
+    SortedSet<String> confirm = new TreeSet<>(unverified.keySet());
+    NavigableSet<Instant> deadlines = new TreeSet<>(List.of(Instant.MAX));
+    for (Account account : accounts) {
+      MaintenancePolicyView policy = account.ledger().policy();
+      MaintenanceStatus status =
+          PolicyStatuses.of(account.ledger(), account.health(), account.turns(), now);
+      deadlines.addAll(status.nextOpenings());
+      deadlines.add(account.ledger().validUntil());
+      status.slots().values().forEach(slot -> deadlines.add(SlotLifecycle.expiry(policy, slot)));
+      if (policy.readable() && !status.equals(policy.status())) {
+        updates.add(policy.withStatus(status));
+        Stream.concat(policy.status().slots().keySet().stream(), status.slots().keySet().stream())
+            .filter(
+                node ->
+                    needsLiveRead(
+                        node, policy.status().slots().get(node), status.slots().get(node)))
+            .forEach(confirm::add);
+      }
+    }
+    return new Allocation(
+        updates, List.copyOf(confirm), deadlines.tailSet(now, false).first(), unverified);
+  }
+
+  /// A stale view of a node must not free its slot, start its soak or exempt it from the budget.
+  private boolean needsLiveRead(
+      String name, @Nullable MaintenanceSlot before, @Nullable MaintenanceSlot after) {
+    NodeView node = seen.nodes().get(name);
+    if (node == null || after == null) {
+      return true;
+    }
+    return before == null
+        ? PolicyLedger.outOfService(node)
+        : after.returned() && after.phase() != before.phase();
+  }
+}

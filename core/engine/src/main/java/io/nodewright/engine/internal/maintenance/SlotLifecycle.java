@@ -1,0 +1,262 @@
+package io.nodewright.engine.internal.maintenance;
+
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
+import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Advances one policy's slots from what the nodes show, so that no missed event can leak one.
+final class SlotLifecycle {
+  /// Longer than a cordon request can be in flight, including one from a deposed leader.
+  private static final Duration REVOCATION = Duration.ofSeconds(30);
+
+  /// Covers the reboot of a large server, for which a cloud controller may delete the Node.
+  private static final Duration ABSENCE = Duration.ofMinutes(15);
+
+  private final MaintenancePolicyView policy;
+  private final NodeVerifier verifier;
+  private final FleetSnapshot seen;
+  private final SortedMap<String, ReconcileContext> nodeWrights;
+  private final Instant now;
+  private final SortedMap<String, Optional<Verification>> changes = new TreeMap<>();
+
+  SlotLifecycle(
+      MaintenancePolicyView policy,
+      HealthFacts health,
+      FleetSnapshot seen,
+      SortedMap<String, ReconcileContext> nodeWrights,
+      Instant now) {
+    this.policy = policy;
+    this.verifier = new NodeVerifier(policy, health, now);
+    this.seen = seen;
+    this.nodeWrights = nodeWrights;
+    this.now = now;
+  }
+
+  /// The slots that remain, plus one for each node that is being disrupted without a slot.
+  SortedMap<String, MaintenanceSlot> advance() {
+    SortedMap<String, MaintenanceSlot> slots = new TreeMap<>();
+    policy
+        .status()
+        .slots()
+        .forEach((name, slot) -> advance(name, slot).ifPresent(next -> slots.put(name, next)));
+    for (NodeView node : seen.nodes().values()) {
+      if (slots.size() < MaintenanceStatus.MAX_SLOTS
+          && !slots.containsKey(node.name())
+          && !node.ignored()) {
+        missingSlot(node).ifPresent(slot -> slots.put(node.name(), located(slot, node)));
+      }
+    }
+    return slots;
+  }
+
+  /// The nodes whose verification changes; an empty value removes it.
+  SortedMap<String, Optional<Verification>> changes() {
+    return changes;
+  }
+
+  private Optional<MaintenanceSlot> advance(String name, MaintenanceSlot slot) {
+    NodeView node = seen.nodes().get(name);
+    if (node == null) {
+      return absent(slot);
+    }
+    // A discovered label can vanish during a reboot, so deselection frees no slot.
+    return node.ignored() ? Optional.empty() : advance(node, slot).map(next -> located(next, node));
+  }
+
+  /// Deleting a node whose work has ended, or has not begun, frees its slot at once.
+  private Optional<MaintenanceSlot> absent(MaintenanceSlot slot) {
+    return Optional.of(slot)
+        .filter(
+            _ ->
+                (slot.phase() == Phase.WORKING || slot.phase() == Phase.MISSING)
+                    && !policy.override().activeAt(now))
+        .map(_ -> enter(slot, Phase.MISSING).at(slot.location()))
+        .filter(missing -> now.isBefore(expiry(policy, missing)));
+  }
+
+  private MaintenanceSlot located(MaintenanceSlot slot, NodeView node) {
+    return slot.at(MaintenanceSlot.Location.of(policy.spec(), node.labels()));
+  }
+
+  /// The slot of a node that is disrupted without one, because the policy is new or lost its
+  /// status.
+  private Optional<MaintenanceSlot> missingSlot(NodeView node) {
+    if (node.unschedulable() && governs(node)) {
+      Optional<NodeContext> user = user(node);
+      if (user.isPresent()) {
+        return Optional.of(
+            inUse(user.get(), claim(user.get().context().name(), unverified(node), now)));
+      }
+    }
+    // A leftover cordon annotation would count the slot as permission to cordon again.
+    if (unverified(node) && user(node).isEmpty()) {
+      String nodeWright = node.records().isEmpty() ? "" : node.records().firstKey();
+      return Optional.of(revoke(claim(nodeWright, true, now), now));
+    }
+    // A cordon for a slot in the lost status may be in flight.
+    String writer = seen.busyNodes().get(node.name());
+    return writer == null || !policy.status().conditions().isEmpty() || !governs(node)
+        ? Optional.empty()
+        : on(node, writer)
+            .filter(each -> each.drain().needed() && each.member())
+            .map(_ -> revoke(claim(writer, false, now), now));
+  }
+
+  private boolean unverified(NodeView node) {
+    return node.verifications().containsKey(policy.name());
+  }
+
+  private Optional<MaintenanceSlot> advance(NodeView node, MaintenanceSlot slot) {
+    Optional<NodeContext> user = user(node);
+    if (user.isPresent()) {
+      return Optional.of(inUse(user.get(), slot));
+    }
+    Optional<NodeContext> owner = on(node, slot.nodeWright());
+    return switch (slot.phase()) {
+      // The work may have begun and ended since the last allocation.
+      case CLAIMED ->
+          owner.filter(NodeContext::settled).isPresent() && (slot.disrupted() || unverified(node))
+              ? verify(node, slot)
+              : Optional.of(slot);
+      case WORKING ->
+          owner.filter(NodeContext::unfinishedJob).isPresent()
+              ? Optional.of(slot)
+              : verify(node, slot);
+      case REVOKED -> {
+        if (now.isBefore(expiry(policy, slot)) || seen.busyNodes().containsKey(node.name())) {
+          yield Optional.of(slot);
+        }
+        yield slot.disrupted() || unverified(node) ? verify(node, slot) : Optional.empty();
+      }
+      case UNHEALTHY, SOAKING, MISSING -> verify(node, slot);
+    };
+  }
+
+  private boolean governs(NodeView node) {
+    return policy.spec().nodeSelector().matches(node.labels())
+        && (!PolicyExemption.candidate(node, seen.settings())
+            || node.records().values().stream()
+                .anyMatch(each -> each.rollout().value().drain().serving()));
+  }
+
+  /// The NodeWright that has the node cordoned, or is working under someone else's cordon.
+  private Optional<NodeContext> user(NodeView node) {
+    return node.records().keySet().stream()
+        .flatMap(name -> on(node, name).stream())
+        .filter(
+            each -> (each.record().cordons() || DisruptiveWork.begun(each)) && !awaitsChecks(each))
+        .findFirst();
+  }
+
+  /// Whether the NodeWright's cordon is there only until this policy's checks have passed.
+  private boolean awaitsChecks(NodeContext node) {
+    Verification verification = node.node().verifications().get(policy.name());
+    boolean selected = node.context().view().spec().nodeSelector().matches(node.node().labels());
+    return verification != null
+        && verification.nodeWrights().contains(node.context().name())
+        && (verification.state() != Verification.State.PASSED || node.health().keepsCordon())
+        && (node.stagesEnded() || !selected)
+        && !node.unfinishedJob();
+  }
+
+  private Optional<NodeContext> on(NodeView node, String nodeWright) {
+    return Optional.ofNullable(nodeWrights.get(nodeWright))
+        .map(context -> new NodeContext(context, node));
+  }
+
+  private MaintenanceSlot inUse(NodeContext user, MaintenanceSlot stored) {
+    String name = user.context().name();
+    boolean active =
+        stored.phase() == Phase.CLAIMED
+            || (stored.phase() == Phase.WORKING && user.node().unschedulable());
+    MaintenanceSlot slot =
+        active && stored.nodeWright().equals(name) ? stored : claim(name, stored.disrupted(), now);
+    return DisruptiveWork.begun(user) ? enter(slot, Phase.WORKING) : slot;
+  }
+
+  private Optional<MaintenanceSlot> verify(NodeView node, MaintenanceSlot slot) {
+    Verification next = verifier.advance(node, slot);
+    Optional<Verification> kept =
+        Optional.of(next).filter(each -> !verifier.finished(each) && !waived(node));
+    if (!kept.equals(Optional.ofNullable(node.verifications().get(policy.name())))) {
+      changes.put(node.name(), kept);
+    }
+    // The slot outlasts the annotation, or the annotation would be taken for that of a lost slot.
+    return kept.isEmpty() && !unverified(node)
+        ? Optional.empty()
+        : Optional.of(
+            new MaintenanceSlot(
+                slot.nodeWright(),
+                next.failing() ? Phase.UNHEALTHY : Phase.SOAKING,
+                next.since(),
+                true,
+                next.failure()));
+  }
+
+  /// An override does not waive the checks under a cordon that cannot be lifted now. Otherwise the
+  /// node would return unchecked after the override has ended.
+  private boolean waived(NodeView node) {
+    return policy.override().activeAt(now)
+        && node.records().keySet().stream()
+            .flatMap(name -> on(node, name).stream())
+            .noneMatch(each -> each.record().cordons() && suspended(each));
+  }
+
+  private static boolean suspended(NodeContext node) {
+    ReconcileContext context = node.context();
+    return context.view().paused()
+        || context.view().disabled()
+        || context.specProblem().isPresent()
+        || context.heldByPolicy()
+        || node.unreadable().isPresent();
+  }
+
+  private MaintenanceSlot enter(MaintenanceSlot slot, Phase phase) {
+    return new MaintenanceSlot(
+        slot.nodeWright(),
+        phase,
+        slot.phase() == phase ? slot.since() : now.truncatedTo(ChronoUnit.SECONDS),
+        true,
+        "");
+  }
+
+  static MaintenanceSlot claim(String nodeWright, boolean disrupted, Instant now) {
+    return new MaintenanceSlot(
+        nodeWright, Phase.CLAIMED, now.truncatedTo(ChronoUnit.SECONDS), disrupted, "");
+  }
+
+  static MaintenanceSlot revoke(MaintenanceSlot slot, Instant now) {
+    return new MaintenanceSlot(
+        slot.nodeWright(),
+        Phase.REVOKED,
+        now.truncatedTo(ChronoUnit.SECONDS),
+        slot.disrupted(),
+        "");
+  }
+
+  /// When the slot's phase ends or times out if nothing else happens.
+  static Instant expiry(MaintenancePolicyView policy, MaintenanceSlot slot) {
+    return switch (slot.phase()) {
+      case REVOKED -> slot.since().plus(REVOCATION);
+      case SOAKING -> slot.since().plus(policy.spec().soak());
+      case MISSING -> slot.since().plus(ABSENCE);
+      case UNHEALTHY -> slot.since().plus(policy.spec().healthTimeout());
+      case CLAIMED, WORKING -> Instant.MAX;
+    };
+  }
+}

@@ -1,0 +1,101 @@
+package io.nodewright.engine.internal.maintenance;
+
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeHealth;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.scheduling.Admission;
+import io.nodewright.engine.internal.scheduling.Admission.Effect;
+import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.internal.scheduling.AdmissionCheck;
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// While a node fails a policy's checks after a NodeWright's work, that NodeWright disrupts no
+/// other node of the policy. After `healthTimeout` the node counts as failed, and the budget
+/// decides.
+public final class UnhealthyNodeCheck implements AdmissionCheck {
+  private final Scope scope;
+
+  /// For each policy, the hold that its first unhealthy node causes.
+  private final SortedMap<String, Held> holds = new TreeMap<>();
+
+  private record Failure(NodeView node, String policy, Verification verification) {}
+
+  public UnhealthyNodeCheck(Scope scope) {
+    this.scope = scope;
+    for (Failure each : failures(scope.context())) {
+      holds.computeIfAbsent(each.policy(), _ -> hold(each, scope.context().now()));
+    }
+  }
+
+  private static List<Failure> failures(ReconcileContext context) {
+    List<Failure> failures = new ArrayList<>();
+    for (NodeView node : context.seen().nodes().values()) {
+      if (!node.verifications().isEmpty() && !node.ignored()) {
+        NodeHealth.of(context, node)
+            .awaited()
+            .forEach(
+                (policy, each) -> {
+                  if (!each.failure().isEmpty() && each.state() != Verification.State.TIMED_OUT) {
+                    failures.add(new Failure(node, policy, each));
+                  }
+                });
+      }
+    }
+    return failures;
+  }
+
+  private static Held hold(Failure failure, Instant now) {
+    Instant patienceEnds = failure.verification().since().plus(NodeHealth.PATIENCE);
+    return new Held(
+            Effect.DELAY,
+            Reason.OTHER_NODE_UNHEALTHY,
+            "node %s fails a health check of MaintenancePolicy %s: %s"
+                .formatted(
+                    failure.node().name(), failure.policy(), failure.verification().failure()),
+            "correct the spec, repair that node, or run `kubectl nodewright node ignore %s`"
+                .formatted(failure.node().name()),
+            new Since.At(failure.verification().since()),
+            now.isBefore(patienceEnds) ? patienceEnds : Instant.MAX)
+        .with(Admission.Option.QUEUE);
+  }
+
+  @Override
+  public Admission check(NodeContext node) {
+    if (holds.isEmpty()
+        || !DisruptiveWork.governed(
+            node, scope.representatives().value(scope.nodes().place(node.name())))
+        || node.health().unhealthy()
+        || MaintenanceCheck.begun(node)) {
+      return Admission.OPEN;
+    }
+    return PolicyExemption.policies(node).stream()
+        .flatMap(policy -> Stream.ofNullable(holds.get(policy)))
+        .findFirst()
+        .<Admission>map(held -> releases(node) ? held.with(Admission.Option.RELEASE_CORDON) : held)
+        .orElse(Admission.OPEN);
+  }
+
+  /// Whether a node that this check holds in mid-drain gives up its cordon: the failure is not a
+  /// passing one, or its fix may need the budget.
+  private static boolean releases(NodeContext node) {
+    ReconcileContext context = node.context();
+    return node.record().cordons()
+        && failures(context).stream()
+            .anyMatch(
+                each ->
+                    !context.now().isBefore(each.verification().since().plus(NodeHealth.PATIENCE))
+                        || !new NodeContext(context, each.node()).stagesEnded());
+  }
+}

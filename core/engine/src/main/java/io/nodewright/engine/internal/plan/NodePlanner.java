@@ -1,0 +1,262 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.NodeActions;
+import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.plan.config.ConfigReset;
+import io.nodewright.engine.internal.plan.drain.DrainWait;
+import io.nodewright.engine.internal.plan.drain.DrainWork;
+import io.nodewright.engine.internal.plan.drain.ScaleDownWork;
+import io.nodewright.engine.internal.plan.drain.Uncordon;
+import io.nodewright.engine.internal.plan.job.PauseWork;
+import io.nodewright.engine.internal.plan.job.SharedState;
+import io.nodewright.engine.internal.plan.node.HealthWork;
+import io.nodewright.engine.internal.plan.node.NodeStatuses;
+import io.nodewright.engine.internal.plan.node.RebootReset;
+import io.nodewright.engine.internal.plan.node.RolloutMarks;
+import io.nodewright.engine.internal.plan.node.TaintWork;
+import io.nodewright.engine.internal.plan.stage.JobReview;
+import io.nodewright.engine.internal.plan.stage.StageStarts;
+import io.nodewright.engine.internal.plan.work.BlockingJob;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.scheduling.Admission;
+import io.nodewright.engine.internal.scheduling.NodeAdmission;
+import io.nodewright.engine.internal.scheduling.RolloutNodes;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/// Runs the rules for one node, in order.
+public final class NodePlanner {
+
+  private final NodeContext node;
+  private final NodeAdmission slot;
+  private final NodeWork work;
+
+  private NodePlanner(NodeContext node, NodeAdmission slot) {
+    this.node = node;
+    this.slot = slot;
+    this.work = new NodeWork(node);
+  }
+
+  /// How far the node is once this reconcile's patch is stored.
+  ///
+  /// @param settled nothing is left to run now
+  /// @param delivered the host also has the spec's config
+  /// @param complete it has also passed its health checks
+  private record Progress(boolean settled, boolean delivered, boolean complete, Status status) {}
+
+  public static NodePlan plan(NodeContext node, NodeAdmission slot, SharedState shared) {
+    return new NodePlanner(node, slot).run(shared);
+  }
+
+  private NodePlan run(SharedState shared) {
+    if (!slot.holds().isOpen()) {
+      work.hold();
+    }
+    List<StageJob> started = node.busy() ? reportOnly(shared) : applyRules(shared);
+    Progress progress = progress();
+    // A reset node has no status until its reboot is recorded.
+    boolean reset = node.reboot().due() && node.unreadable().isEmpty();
+    if (!reset) {
+      release(progress.settled());
+      NodeStatuses.conditions(node, work, progress.complete(), work.entries(), slot);
+    }
+    HealthWork.run(node, work);
+    RolloutMarks.run(node, work, slot, progress.settled());
+    // A newly admitted node is patched by the next reconcile anyway.
+    if (!slot.admittedNow() && !reset) {
+      work.publish(progress.status());
+    }
+    NodeStatuses.events(node, work, progress.status());
+    reportWait(progress);
+    return result(started, progress.status());
+  }
+
+  /// A node with writes in flight gets no actions, but must not drop out of `status.waits`.
+  private List<StageJob> reportOnly(SharedState shared) {
+    if (HeldNodes.reported(node.context().view().status())) {
+      NodePlanner discarded = new NodePlanner(node, slot);
+      discarded.applyRules(shared);
+      discarded.work.verdicts().forEach(work::report);
+    }
+    return List.of();
+  }
+
+  private List<StageJob> applyRules(SharedState shared) {
+    if (node.unreadable().isPresent()) {
+      return List.of();
+    }
+    if (node.reboot().due()) {
+      RebootReset.run(node, work);
+      return List.of();
+    }
+    node.packages().values().forEach(spec -> ConfigReset.run(spec, node, work));
+    PauseWork.run(node, work);
+    JobReview.run(node, work, !node.context().view().paused());
+    DrainWork.run(node, work, !slot.holds().isOpen());
+    List<StageJob> started = StageStarts.run(node, work, shared, hold());
+    if (node.context().metadataStale(node.name())) {
+      work.metadata();
+    }
+    checkNameConflict();
+    return started;
+  }
+
+  /// Why no stage may start on the node.
+  private Optional<Verdict> hold() {
+    return slot.holds().isOpen() && node.drain().timedOut()
+        ? Optional.of(DrainWait.of(node, ""))
+        : slot.holds().waitReason(node);
+  }
+
+  /// Nothing is created on a node with a name conflict, so only a read can show that it has ended.
+  /// A package's ConfigMap belongs to no node, and its create is retried anyway.
+  private void checkNameConflict() {
+    node.nameTaken()
+        .filter(refusal -> !refusal.key().node().isEmpty())
+        .filter(refusal -> !refusal.retryAt().isAfter(node.context().now()))
+        .ifPresent(refusal -> work.last(new Action.LookAtName(refusal, node.context().view())));
+  }
+
+  private Progress progress() {
+    boolean settled = recordStays() ? node.settled() : satisfies(node.packages());
+    boolean delivered =
+        recordStays()
+            ? node.facts().packages().complete()
+            : settled && satisfies(node.context().packages());
+    boolean complete = delivered && !HealthWork.pending(node, work);
+    return new Progress(
+        settled, delivered, complete, NodeStatuses.of(node, slot, work.entries(), complete));
+  }
+
+  private boolean recordStays() {
+    return node.unreadable().isPresent() || work.recordStays();
+  }
+
+  private boolean satisfies(SortedMap<String, PackageSpec> packages) {
+    return PackageProgress.nodeComplete(
+        new NodeState.Known(work.entries()), packages, node.context().view().deleting(), Map.of());
+  }
+
+  /// Returns the node to service if its work is over, or cannot begin for now.
+  private void release(boolean settled) {
+    boolean over =
+        settled
+            || RolloutNodes.leftAlone(node)
+            || slot.holds().has(Admission.Option.RELEASE_CORDON);
+    if (over && !node.health().keepsCordon() && mayUncordon()) {
+      Uncordon.run(node, work);
+    }
+    if (settled) {
+      RebootReset.forgetReboot(node, work);
+    }
+    ScaleDownWork.run(node, work);
+    TaintWork.run(node, work);
+  }
+
+  private boolean mayUncordon() {
+    NodeWrightView view = node.context().view();
+    return node.unreadable().isEmpty() && !node.ignored() && !view.paused() && !view.disabled();
+  }
+
+  private void reportWait(Progress progress) {
+    for (JobFacts job : node.ownJobs()) {
+      BlockingJob blocking = new BlockingJob(job);
+      if (blocking.leftover()) {
+        work.report(blocking.leftoverPod(""));
+      }
+    }
+    if (progress.complete()) {
+      work.report("", Reason.COMPLETE, "complete", new Since.Unknown(), "");
+    }
+    if (progress.settled() || node.stagesEnded()) {
+      HealthWork.report(node, work);
+    }
+    if (DrainWait.outlastsHold(node, slot.holds())) {
+      work.report(DrainWait.forRecordedBlockers(node));
+    }
+    if (progress.settled() && !progress.delivered()) {
+      work.report(
+          "",
+          Reason.CONFIG_CHANGE_HELD,
+          "waiting for a configMap change to be delivered",
+          new Since.Unknown(),
+          "");
+    }
+    if (!progress.settled() || (work.holdsCordon() && !node.health().keepsCordon())) {
+      hold().ifPresent(work::report);
+    }
+  }
+
+  private NodePlan result(List<StageJob> started, Status status) {
+    boolean postponed = node.busy() || slot.throttled();
+    List<Action> actions = postponed ? List.of() : work.actions();
+    Instant changesAt = RequeueAfter.changesAt(node, slot);
+    return new NodePlan(
+        actions.isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                new NodeActions(
+                    node.name(), node.unfinishedJob() || !node.entries().isEmpty(), actions)),
+        recordStays() ? status : NodeStatuses.of(node, slot, node.entries(), node.complete()),
+        node.complete(),
+        node.settled(),
+        node.record().state().published(),
+        started,
+        work.verdicts(),
+        podsWanted() && slot.holds().isOpen(),
+        postponed ? emittedBefore() : work.emittedEvents(),
+        plain() && work.retryAt().equals(Instant.MAX),
+        work.retryAt().isBefore(changesAt) ? work.retryAt() : changesAt);
+  }
+
+  /// The watch stays open between stages, because reopening it takes a list and a TLS handshake.
+  private boolean podsWanted() {
+    return node.drain().needed() || (node.record().cordons() && !node.settled());
+  }
+
+  private boolean plain() {
+    return node.unreadable().isEmpty()
+        && !node.ignored()
+        && node.untolerated().isEmpty()
+        && node.record().drainBlocked().isEmpty()
+        && !node.node().marks().unverified().present()
+        && !dependsOnPods()
+        && node.entries().values().stream().noneMatch(PackageRecord::inUninstallCycle);
+  }
+
+  /// Before its turn, a schedulable node's pods matter only if some are protected.
+  private boolean dependsOnPods() {
+    if (!node.settled()
+        && PolicyExemption.candidate(node)
+        && !PolicyExemption.policies(node).isEmpty()) {
+      return true;
+    }
+    return node.drain().needed()
+        && (slot.running()
+            || node.node().unschedulable()
+            || node.record().cordons()
+            || !node.drain().heldBy().isEmpty());
+  }
+
+  private SortedMap<String, String> emittedBefore() {
+    // The node's keys start with its name and a space, and "!" is the next character.
+    return node.context().emittedBefore().subMap(node.name() + " ", node.name() + "!");
+  }
+}

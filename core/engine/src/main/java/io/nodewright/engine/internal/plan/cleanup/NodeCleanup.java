@@ -1,0 +1,236 @@
+package io.nodewright.engine.internal.plan.cleanup;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.NodeActions;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.Predecessors;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.config.ConfigReset;
+import io.nodewright.engine.internal.plan.drain.ScaleDownWork;
+import io.nodewright.engine.internal.plan.drain.Uncordon;
+import io.nodewright.engine.internal.plan.job.PauseWork;
+import io.nodewright.engine.internal.plan.job.Resumption;
+import io.nodewright.engine.internal.plan.node.HealthWork;
+import io.nodewright.engine.internal.plan.node.TaintWork;
+import io.nodewright.engine.internal.plan.stage.JobReview;
+import io.nodewright.engine.internal.plan.work.BlockingJob;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.snapshot.DrainRecord;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeView.NodeConditions;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Cleans up nodes that were deleted or deselected, or whose NodeWright is being deleted.
+public final class NodeCleanup {
+
+  private final ReconcileContext context;
+
+  private final SortedMap<String, List<JobFacts>> strayJobs;
+
+  public NodeCleanup(Scope scope) {
+    this.context = scope.context();
+    this.strayJobs = scope.index().strayJobs();
+  }
+
+  /// What is done forevery node that is not in scope.
+  ///
+  /// @param outside the nodes that are there and not in scope
+  public List<NodeActions> outOfScope(List<NodeView> outside) {
+    List<NodeActions> all = new ArrayList<>();
+    strayJobs.forEach((node, jobs) -> gone(node, jobs).ifPresent(all::add));
+    for (NodeView node : outside) {
+      if (touched(node) && !context.runtimeGate().heldOut(node)) {
+        left(node).ifPresent(all::add);
+      }
+    }
+    return all;
+  }
+
+  /// Jobs of a node that is no more go whatever their state.
+  private Optional<NodeActions> gone(String node, List<JobFacts> jobs) {
+    List<Action> actions = new ArrayList<>();
+    jobs.stream()
+        .filter(job -> job.key().nodeWright().equals(context.name()) && !job.deleting())
+        .forEach(job -> actions.add(new Action.DeleteJob(job, "its node was deleted")));
+    if (actions.isEmpty() || context.seen().busyNodes().containsKey(node)) {
+      return Optional.empty();
+    }
+    actions.addFirst(new Action.ConfirmGone(new TreeSet<>(Set.of(node))));
+    return Optional.of(new NodeActions(node, true, actions));
+  }
+
+  private boolean touched(NodeView node) {
+    return node.record(context.name()).touched()
+        || taintAbandoned(node)
+        || node.conditionsOf(context.name()).present()
+        || context.seen().jobsOn(node.name()).stream()
+            .anyMatch(job -> job.key().nodeWright().equals(context.name()));
+  }
+
+  /// A node out of scope: what still runs, or was suspended, runs to its end and is recorded; then
+  /// the status keys go, and the record stays, also one that cannot be read.
+  private Optional<NodeActions> left(NodeView view) {
+    NodeContext node = new NodeContext(context, view);
+    if (node.busy()) {
+      return Optional.empty();
+    }
+    NodeWork work = new NodeWork(node);
+    if (node.unreadable().isEmpty()) {
+      ConfigReset.letFinish(node, work);
+      PauseWork.run(node, work);
+      endWhatCannotGoOn(node, work);
+      JobReview.run(node, work, false);
+    }
+    if (!node.unfinishedJob()) {
+      release(node, work, false);
+    }
+    return actions(node, work);
+  }
+
+  /// A suspended Job whose step wants a drained node: nobody makes one out of scope. Nothing of it
+  /// runs, and its stage begins again if the node comes back.
+  private void endWhatCannotGoOn(NodeContext node, NodeWork work) {
+    if (context.view().paused() || context.view().disabled()) {
+      return;
+    }
+    Resumption resumption = new Resumption(node);
+    node.ownJobs().stream()
+        .filter(job -> job.unfinished() && job.suspended() && !job.deleting())
+        .filter(resumption::waitsForDrain)
+        .forEach(
+            job ->
+                work.first(
+                    new Action.DeleteJob(job, "its node was deselected while it was suspended")));
+  }
+
+  /// Lets a node go permanently: unfinished Jobs, keys and conditions of the NodeWright.
+  public Optional<NodeActions> releaseNode(NodeContext node) {
+    NodeWork work = new NodeWork(node);
+    work.leaveRecords();
+    node.ownJobs().stream()
+        .filter(job -> job.unfinished() && !job.deleting())
+        .forEach(job -> work.first(new Action.DeleteJob(job, "its NodeWright is being deleted")));
+    if (!node.unfinishedJob()) {
+      release(node, work, true);
+    }
+    return node.busy() ? Optional.empty() : actions(node, work);
+  }
+
+  private static Optional<NodeActions> actions(NodeContext node, NodeWork work) {
+    return Optional.of(work.actions())
+        .filter(all -> !all.isEmpty())
+        .map(all -> new NodeActions(node.name(), true, all));
+  }
+
+  /// Whether nothing of ours is left on the node but what is kept.
+  public boolean released(NodeContext node) {
+    return !node.unfinishedJob()
+        && !node.record().cordons()
+        && !taintAbandoned(node.node())
+        && keysToRemove(node, true).isEmpty()
+        && !node.node().conditionsOf(context.name()).present();
+  }
+
+  /// Which Job or Pod keeps the node from being let go; empty when none does.
+  public Optional<Verdict> blockingJob(NodeContext node) {
+    return node.ownJobs().stream()
+        .filter(JobFacts::unfinished)
+        .findFirst()
+        .map(BlockingJob::new)
+        .map(
+            job ->
+                job.waitReason("", Reason.WAITS_FOR_JOB_TO_GO, "will be released once %s is gone"));
+  }
+
+  /// NodeWrights that are deleted together must not each leave the taint to the other.
+  private boolean taintAbandoned(NodeView node) {
+    return context
+        .runtimeGate()
+        .abandoned(
+            node,
+            each -> !each.deleting() || Predecessors.mayUninstall(each, node.record(each.name())));
+  }
+
+  private void release(NodeContext node, NodeWork work, boolean permanently) {
+    // A label that was discovered from the hardware is lost with the hardware.
+    if (permanently || !node.health().keepsCordon()) {
+      Uncordon.run(node, work);
+    }
+    ScaleDownWork.run(node, work);
+    if (taintAbandoned(node.node())) {
+      TaintWork.remove(node, work, List.of(context.runtimeGate().configured()));
+    }
+    SortedSet<NodeEdit.Key> keys = keysToRemove(node, permanently);
+    if (!keys.isEmpty()) {
+      work.edit(new NodeEdit.Remove(keys));
+    }
+    if (!keys.contains(NodeEdit.Key.ROLLOUT)) {
+      work.put(work.rollout().withDisrupting(false).withDrain(DrainRecord.NONE));
+    }
+    HealthWork.leave(node, work);
+    if (node.node().conditionsOf(context.name()).present()) {
+      work.last(new Action.SetNodeConditions(node.node(), context.name(), NodeConditions.NONE));
+    }
+  }
+
+  private static SortedSet<NodeEdit.Key> keysToRemove(NodeContext node, boolean permanently) {
+    NodeRecord record = node.record();
+    SortedSet<NodeEdit.Key> keys = new TreeSet<>();
+    addIf(keys, NodeEdit.Key.STATUS, record.statusText());
+    addIf(keys, NodeEdit.Key.STATUS_LABEL, record.statusLabel());
+    addIf(keys, NodeEdit.Key.DRAIN_START, record.drainStartText());
+    addIf(keys, NodeEdit.Key.DRAIN_BLOCKED, record.drainBlockedText());
+    if (permanently) {
+      addIf(keys, NodeEdit.Key.REBOOTED, record.rebootedText());
+      // A NodeWright that is created again needs these only where the records do not say it all.
+      if (node.cleared().isEmpty() && node.unreadable().isEmpty()) {
+        addIf(keys, NodeEdit.Key.MANAGED, record.managed().text());
+      }
+      if (node.entries().values().stream().noneMatch(PackageRecord::installing)) {
+        addIf(keys, NodeEdit.Key.ROLLOUT, record.rollout().text());
+      }
+      // One that cannot be read may hide packages: it is left for people to repair.
+      boolean empty = record.state() instanceof NodeState.Known(var entries) && entries.isEmpty();
+      if (empty) {
+        addIf(keys, NodeEdit.Key.STATE, record.stateText());
+        addIf(keys, NodeEdit.Key.VERSION, record.versionText());
+      }
+    }
+    return keys;
+  }
+
+  private static void addIf(SortedSet<NodeEdit.Key> keys, NodeEdit.Key key, String stored) {
+    if (!stored.equals(NodeRecord.ABSENT)) {
+      keys.add(key);
+    }
+  }
+
+  /// Nodes in scope, and others that still carry something of the NodeWright.
+  public SortedMap<String, NodeContext> touchedAnywhere(Scope scope) {
+    SortedMap<String, NodeContext> all = new TreeMap<>(scope.nodes());
+    for (NodeView node : context.seen().nodes().values()) {
+      if (!all.containsKey(node.name())
+          && (node.record(context.name()).touched()
+              || node.marks().ownTaint()
+              || node.conditionsOf(context.name()).present())) {
+        all.put(node.name(), new NodeContext(context, node));
+      }
+    }
+    return all;
+  }
+}

@@ -1,0 +1,200 @@
+package io.nodewright.engine.internal.plan.cleanup;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.lifecycle.CurrentRecords;
+import io.nodewright.engine.lifecycle.InstalledVersion;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.engine.snapshot.MetadataView;
+import io.nodewright.engine.status.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Creates the ConfigMaps of the NodeWright and deletes unused ones.
+public final class OwnedConfigMaps {
+
+  private final ReconcileContext context;
+  private final Scope scope;
+
+  public OwnedConfigMaps(ReconcileContext context, Scope scope) {
+    this.context = context;
+    this.scope = scope;
+  }
+
+  /// Creates what is missing, adopts what is nobody's, and deletes what nothing uses.
+  public List<Action> actions() {
+    List<Action> actions = new ArrayList<>();
+    SortedMap<PackageRef, PackageSpec> earlier = earlierVersions();
+    for (PackageSpec spec : context.packages().values()) {
+      actions.addAll(ensure(spec));
+    }
+    for (PackageSpec spec : earlier.values()) {
+      actions.addAll(keepForUninstall(spec));
+    }
+    for (PackageRef ref : context.configMaps().keySet()) {
+      if (!context.wants(ref) && !earlier.containsKey(ref) && !usedByUnfinishedJob(ref)) {
+        context.configMap(ref).map(Action.DeleteConfigMap::new).ifPresent(actions::add);
+      }
+    }
+    for (MetadataView metadata : context.seen().metadata().values()) {
+      if (metadata.nodeWright().equals(context.name())
+          && !scope.representatives().containsKey(metadata.node())
+          && !unfinishedOn(metadata.node())) {
+        actions.add(new Action.DeleteNodeMetadata(metadata));
+      }
+    }
+    return actions;
+  }
+
+  /// Deletes the ConfigMaps that the garbage collector will not delete with the NodeWright.
+  public List<Action> deleteOrphans() {
+    return context.configMaps().keySet().stream()
+        .flatMap(ref -> context.configMap(ref).stream())
+        .filter(map -> map.ownerUid().isEmpty())
+        .<Action>map(Action.DeleteConfigMap::new)
+        .toList();
+  }
+
+  private List<Action> ensure(PackageSpec spec) {
+    ConfigMapView there = context.configMaps().get(spec.ref());
+    if (refused(spec.ref())) {
+      return List.of();
+    }
+    // A create that meets an ownerless ConfigMap adopts it.
+    Action create = new Action.CreateConfigMap(context.view(), spec);
+    if (there == null) {
+      Optional<Action> warning =
+          context.wants(spec.ref()) ? configNotKnown(spec) : configLost(spec);
+      return Stream.concat(warning.stream(), Stream.of(create)).toList();
+    }
+    return there.ownerUid().isEmpty() && !there.deleting() ? List.of(create) : List.of();
+  }
+
+  /// A foreground deletion removes what the NodeWright owns before any uninstall starts, and the
+  /// spec cannot restore an earlier version's config. So that ConfigMap gives up its owner.
+  private List<Action> keepForUninstall(PackageSpec earlier) {
+    ConfigMapView map = context.configMap(earlier.ref()).orElse(null);
+    if (map == null) {
+      return context.uninstalls(earlier) ? ensure(earlier) : List.of();
+    }
+    return earlier.uninstallEnabled() && !map.ownerUid().isEmpty() && !refused(earlier.ref())
+        ? List.of(new Action.OrphanConfigMap(map))
+        : List.of();
+  }
+
+  /// Other versions than the spec's that an uninstall would have to remove, with their own config.
+  private SortedMap<PackageRef, PackageSpec> earlierVersions() {
+    SortedMap<PackageRef, PackageSpec> versions = new TreeMap<>();
+    for (PackageSpec spec : context.packages().values()) {
+      // Uninstall may be enabled later.
+      boolean stored =
+          context.configMaps().keySet().stream()
+              .anyMatch(ref -> ref.name().equals(spec.name()) && !ref.equals(spec.ref()));
+      if (!stored && !context.uninstalls(spec)) {
+        continue;
+      }
+      for (NodeContext node : scope.representatives().values()) {
+        PackageRecord entry =
+            CurrentRecords.named(node.entries(), spec.name())
+                .orElse(node.cleared().get(spec.name()));
+        for (InstalledVersion each :
+            entry == null
+                ? List.<InstalledVersion>of()
+                : List.of(entry.version(), entry.pending().replaces())) {
+          if (each.present() && !each.version().equals(spec.ref().version())) {
+            versions.computeIfAbsent(
+                new PackageRef(spec.name(), each.version()), _ -> spec.at(each));
+          }
+        }
+      }
+    }
+    return versions;
+  }
+
+  /// The same word on packages whose ConfigMap was made while no node was seen: a list of nodes
+  /// that came back empty hides who has them from an earlier life.
+  public List<Action> firstNodeEvents() {
+    return context.packages().values().stream()
+        .filter(spec -> context.configMaps().containsKey(spec.ref()))
+        .flatMap(spec -> configNotKnown(spec).stream())
+        .toList();
+  }
+
+  /// A package that ran on nodes in an earlier life: what it ran with there went with its
+  /// ConfigMap, so that nothing tells whether it is what the spec wants now. It counts as done all
+  /// the same, but not without a word; told before the ConfigMap is there, so that a stop between
+  /// the two tells it twice.
+  private Optional<Action> configNotKnown(PackageSpec spec) {
+    List<String> nodes =
+        scope.nodes().values().stream()
+            .filter(
+                node ->
+                    node.record()
+                        .entry(spec.ref())
+                        .filter(entry -> configUnknown(node, entry))
+                        .isPresent())
+            .map(NodeContext::name)
+            .toList();
+    // Other operators create no ConfigMap for a package without config.
+    return nodes.isEmpty() || spec.configMap().isEmpty() || context.view().deleting()
+        ? Optional.empty()
+        : Optional.of(
+            context.event(
+                EventType.CONFIG_NOT_KNOWN,
+                "Package [%s]: node(s) %s were configured from a ConfigMap that no longer exists; run `package rerun %s --stage config` if their config may differ"
+                    .formatted(spec.ref().shown(), Texts.some(nodes), spec.name())));
+  }
+
+  /// Warns that an earlier version's uninstall gets the spec's config, which its nodes never had.
+  private Optional<Action> configLost(PackageSpec earlier) {
+    String note =
+        "Package [%s]: its ConfigMap no longer exists, so its uninstall runs with the spec's configMap"
+            .formatted(earlier.ref().shown());
+    return Optional.of(context.event(EventType.CONFIG_NOT_KNOWN, note));
+  }
+
+  /// ConfigMaps that belong to an earlier NodeWright of this name, or to somebody else, are
+  /// reported by the create that meets them; a refusal is not repeated before its time.
+  private boolean refused(PackageRef ref) {
+    return context
+        .configMapRefusal(ref)
+        .filter(each -> each.retryAt().isAfter(context.now()))
+        .isPresent();
+  }
+
+  private boolean usedByUnfinishedJob(PackageRef ref) {
+    return context.seen().jobs().values().stream()
+        .flatMap(List::stream)
+        .anyMatch(
+            job ->
+                job.key().nodeWright().equals(context.name())
+                    && job.unfinished()
+                    && job.key().ref().equals(ref));
+  }
+
+  private boolean unfinishedOn(String node) {
+    return context.seen().jobsOn(node).stream()
+        .filter(job -> job.key().nodeWright().equals(context.name()))
+        .anyMatch(JobFacts::unfinished);
+  }
+
+  private static boolean configUnknown(NodeContext node, PackageRecord entry) {
+    return entry.configDigest().isEmpty()
+        && !entry.stage().before(Stage.CONFIG)
+        && (!entry.openAt(Stage.CONFIG)
+            || node.ownJobs().stream()
+                .anyMatch(job -> !job.processed() && job.key().ref().equals(entry.ref())));
+  }
+}

@@ -1,0 +1,63 @@
+package io.nodewright.engine.internal.plan.config;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import java.util.Objects;
+
+/// Returns a package to `config` on a node that was in the middle of a run when the data changed. A
+/// node between stages needs no reset: its digest shows that `config` is due.
+public final class ConfigReset {
+
+  private ConfigReset() {}
+
+  /// Deletes the Jobs that ran with the old data, whatever their result, and reopens the record.
+  public static void run(PackageSpec spec, NodeContext node, NodeWork work) {
+    if (!due(spec, node)) {
+      return;
+    }
+    for (JobFacts job : node.ownJobs()) {
+      if (ranWithOldData(spec, job)) {
+        work.first(new Action.DeleteJob(job, "the config that it ran with has changed"));
+        work.voided(job);
+      }
+    }
+    work.put(reset(spec, Objects.requireNonNull(node.entries().get(spec.ref()))));
+    work.judged(spec.ref());
+  }
+
+  /// A deselected node finishes its stage, with whichever data its pod has mounted.
+  public static void letFinish(NodeContext node, NodeWork work) {
+    for (PackageSpec spec : node.packages().values()) {
+      PackageRecord entry = node.entries().get(spec.ref());
+      if (entry != null && entry.openAt(Stage.CONFIG) && entry.configOutdated(spec)) {
+        work.put(entry.withUncertainConfig(spec));
+      }
+    }
+  }
+
+  static boolean due(PackageSpec spec, NodeContext node) {
+    PackageRecord entry = node.entries().get(spec.ref());
+    return entry != null
+        && node.context().configMap(spec.ref()).isPresent()
+        && entry.state() != StageState.COMPLETE
+        && entry.configOutdated(spec)
+        && (!reset(spec, entry).equals(entry)
+            || node.ownJobs().stream().anyMatch(job -> ranWithOldData(spec, job)));
+  }
+
+  private static PackageRecord reset(PackageSpec spec, PackageRecord entry) {
+    return entry.movedTo(Stage.CONFIG, spec).withUncertainConfig(spec);
+  }
+
+  private static boolean ranWithOldData(PackageSpec spec, JobFacts job) {
+    return job.key().ref().equals(spec.ref())
+        && !job.deleting()
+        && !job.key().stage().before(Stage.CONFIG);
+  }
+}

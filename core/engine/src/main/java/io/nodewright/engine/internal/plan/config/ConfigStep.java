@@ -1,0 +1,118 @@
+package io.nodewright.engine.internal.plan.config;
+
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.lifecycle.CurrentRecords;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.status.Texts;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/// What to do about a package's ConfigMap that differs from the spec.
+sealed interface ConfigStep {
+
+  /// The edit waits.
+  ///
+  /// @param remedy empty if the wait ends by itself
+  record Held(String cause, String remedy) implements ConfigStep {}
+
+  /// The edit is due, once these nodes have recorded which config they have.
+  record Prepare(List<String> nodes) implements ConfigStep {}
+
+  /// The data is replaced.
+  record Deliver() implements ConfigStep {}
+
+  /// An edit waits until every node has finished the previous one, unless that one is failing or no
+  /// node has begun it.
+  ///
+  /// @param delivered the package with the ConfigMap's data
+  /// @param due whether an earlier release had already decided to deliver it
+  static ConfigStep of(PackageSpec delivered, ByName<NodeContext> nodes, boolean due) {
+
+    List<String> uninstalling =
+        names(
+            nodes,
+            node ->
+                CurrentRecords.named(node.entries(), delivered.name())
+                    .filter(PackageRecord::inUninstallCycle)
+                    .isPresent());
+    if (!uninstalling.isEmpty()) {
+      return new Held("the package is being uninstalled on " + Texts.some(uninstalling), "");
+    }
+    List<String> unreadable = names(nodes, node -> node.unreadable().isPresent());
+    if (!unreadable.isEmpty()) {
+      return new Held(
+          "the node state cannot be parsed on " + Texts.some(unreadable),
+          "repair or remove the nodeState annotation there");
+    }
+    List<NodeContext> begun =
+        nodes.values().stream().filter(node -> hasBegun(delivered, node)).toList();
+    List<String> unfinished = names(nodes, node -> !finished(delivered.name(), node));
+    if (!due
+        && !unfinished.isEmpty()
+        && !begun.isEmpty()
+        && begun.stream().noneMatch(node -> failsWithConfig(delivered, node))) {
+      return new Held("the package is not complete on " + Texts.some(unfinished), "");
+    }
+    // A write in flight may start the previous edit, even if a reset has emptied the batch since.
+    List<String> unprepared =
+        names(nodes, node -> !prepared(delivered, node) || (begun.isEmpty() && writing(node)));
+    return unprepared.isEmpty() ? new Deliver() : new Prepare(unprepared);
+  }
+
+  /// A digest that is adopted or reset later would describe the wrong data.
+  private static boolean prepared(PackageSpec delivered, NodeContext node) {
+    PackageRecord entry = node.entries().get(delivered.ref());
+    return entry == null
+        || (node.record().entry(delivered.ref()).equals(Optional.of(entry))
+            && !ConfigReset.due(delivered, node));
+  }
+
+  private static boolean writing(NodeContext node) {
+    return node.context().name().equals(node.context().seen().busyNodes().get(node.name()));
+  }
+
+  private static boolean hasBegun(PackageSpec delivered, NodeContext node) {
+    PackageRecord entry = node.entries().get(delivered.ref());
+    return entry != null && delivered.checksum().matches(entry.configDigest());
+  }
+
+  private static boolean failsWithConfig(PackageSpec delivered, NodeContext node) {
+    PackageRecord entry = Objects.requireNonNull(node.entries().get(delivered.ref()));
+    if (node.health().unhealthy()) {
+      return true;
+    }
+    if (entry.state() != StageState.ERRORING || entry.stage().before(Stage.CONFIG)) {
+      return false;
+    }
+    // A reboot kills its own container, sometimes twice.
+    return entry.stage() != Stage.INTERRUPT
+        || entry.restarts() > 1
+        || FailedStages.include(node, entry);
+  }
+
+  private static boolean finished(String packageName, NodeContext node) {
+    PackageSpec spec = Objects.requireNonNull(node.packages().get(packageName));
+    boolean done =
+        !PackageProgress.active(spec, node.entries(), node.context().view().deleting())
+            || PackageProgress.done(spec, node.entries(), List.of());
+    return done
+        && node.ownJobs().stream()
+            .noneMatch(job -> job.unfinished() && job.key().ref().name().equals(packageName));
+  }
+
+  private static List<String> names(ByName<NodeContext> nodes, Predicate<NodeContext> test) {
+    return IntStream.range(0, nodes.size())
+        .filter(i -> test.test(nodes.value(i)))
+        .mapToObj(nodes::name)
+        .toList();
+  }
+}

@@ -1,0 +1,171 @@
+package io.nodewright.engine.internal.plan.drain;
+
+import io.nodewright.engine.drain.DrainBlocker;
+import io.nodewright.engine.drain.DrainStart;
+import io.nodewright.engine.drain.DrainStep;
+import io.nodewright.engine.drain.DrainTexts;
+import io.nodewright.engine.drain.PodRef;
+import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.drain.QuietStep;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.scheduling.Admission;
+import io.nodewright.engine.internal.scheduling.Holds;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Texts;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The wait reason of a node that is not yet cordoned and drained.
+public final class DrainWait {
+
+  private final NodeContext node;
+  private final String packageName;
+
+  private DrainWait(NodeContext node, String packageName) {
+    this.node = node;
+    this.packageName = packageName;
+  }
+
+  /// Why the node is not quiet yet.
+  ///
+  /// @param packageName the package that waits for it; empty for the node as a whole
+  public static Verdict of(NodeContext node, String packageName) {
+    return new DrainWait(node, packageName).why(node.drain().step());
+  }
+
+  /// The wait for the node's protected pods, whether or not it has been admitted yet.
+  public static Verdict forProtectedPods(NodeContext node) {
+    return new DrainWait(node, "").why(new QuietStep.Held(node.drain().heldBy()));
+  }
+
+  /// The wait for the blockers recorded on the node, which outlast an operator restart.
+  public static Verdict forRecordedBlockers(NodeContext node) {
+    Since since =
+        DrainStart.read(node.record().drainStartText())
+            .<Since>map(Since.At::new)
+            .orElse(new Since.Unknown());
+    return node.drain().timedOut()
+        ? of(node, "")
+        : new DrainWait(node, "").blocked(since, node.record().drainBlocked());
+  }
+
+  /// Whether the recorded blockers are reported although the node is queued. Between windows, they
+  /// are what the user has to fix.
+  public static boolean outlastsHold(NodeContext node, Holds holds) {
+    return node.rollout().drain().wasSuspended()
+        && !node.record().drainBlocked().isEmpty()
+        && node.drain().needed()
+        && holds.has(Admission.Option.QUEUE);
+  }
+
+  private Verdict why(QuietStep step) {
+    return switch (step) {
+      case QuietStep.Cordons _ ->
+          verdict(
+              Reason.WAITS_FOR_CORDON,
+              "waiting until the node is cordoned",
+              new Since.Unknown(),
+              "");
+      case QuietStep.AwaitsFallback _ ->
+          verdict(
+              Reason.WAITS_FOR_WRITE,
+              "labeling the node for a fallback replica of the operator",
+              new Since.Unknown(),
+              "");
+      case QuietStep.Unseen _ ->
+          verdict(
+              Reason.WAITS_FOR_PODS_TO_BE_SEEN,
+              "waiting for the node's pods to be listed",
+              new Since.Unknown(),
+              "");
+      case QuietStep.Held(var by) ->
+          verdict(
+              Reason.WAITS_FOR_PROTECTED_PODS,
+              "waiting for protected pods to finish: " + DrainTexts.pods(by),
+              new Since.Unknown(),
+              "wait for them, stop them, or change podNonInterruptLabels");
+      case QuietStep.Drains(DrainStep drain) -> why(drain);
+      case QuietStep.Quiet _ -> throw new IllegalStateException("the node is cordoned and drained");
+    };
+  }
+
+  private Verdict why(DrainStep drain) {
+    return switch (drain) {
+      case DrainStep.Call call when !call.by().isEmpty() ->
+          blocked(new Since.At(call.since()), call.by());
+      case DrainStep.Call call ->
+          draining(call.since(), Stream.of(call.evict(), call.delete(), call.awaited()));
+      case DrainStep.Checks checks -> blocked(new Since.At(checks.since()), checks.by());
+      case DrainStep.Awaits awaits -> draining(awaits.since(), Stream.of(awaits.awaited()));
+      case DrainStep.Held(var since, var by) -> blocked(new Since.At(since), by);
+      case DrainStep.Pauses pauses -> blocked(new Since.At(pauses.since()), pauses.by());
+      case DrainStep.TimedOut(var since, var remaining, var by) ->
+          verdict(
+              Reason.DRAIN_TIMED_OUT,
+              "the drain timed out with %d pods left: %s%s"
+                  .formatted(
+                      remaining.size(),
+                      DrainTexts.pods(remaining),
+                      by.isEmpty() ? "" : "; " + DrainTexts.blockers(by)),
+              new Since.At(since),
+              "remove the remaining pods or raise drainConfig.timeout; the node then continues automatically");
+      case DrainStep.Drained _ -> throw new IllegalStateException("the node is drained");
+    };
+  }
+
+  private static String remedy(List<DrainBlocker> by) {
+    return switch (by.getFirst().reason()) {
+      case POD_DISRUPTION_BUDGET -> "relax the PodDisruptionBudget, or add a replica";
+      case EVICTION_FAILED -> "fix the cause of the error, or delete the pod";
+      case POD_RECREATED ->
+          "remove nodeName from the workload, scale it down, or let it tolerate node.kubernetes.io/unschedulable";
+      case UNMANAGED_POD, EMPTY_DIR_DATA -> "remove these pods, or change drainConfig";
+    };
+  }
+
+  private Verdict blocked(Since since, List<DrainBlocker> by) {
+    boolean denied = by.stream().anyMatch(each -> each.reason().fromEviction());
+    String cause = denied ? "eviction was denied: " : "the drain is blocked: ";
+    return verdict(
+        Reason.DRAIN_BLOCKED,
+        cause + DrainTexts.blockers(by),
+        since,
+        by.stream().allMatch(each -> node.drain().operatorPods().stream().anyMatch(each::isOf))
+            ? "none is needed; the drain waits at most two minutes for the operator's own pod"
+            : remedy(by));
+  }
+
+  private Verdict stuck(PodView pod) {
+    List<String> finalizers = pod.termination().finalizers();
+    return verdict(
+        Reason.POD_STUCK_TERMINATING,
+        "pod %s is still terminating after its grace period%s"
+            .formatted(
+                pod.ref().shown(),
+                finalizers.isEmpty() ? "" : "; finalizers: " + Texts.some(finalizers)),
+        new Since.At(pod.termination().due()),
+        finalizers.isEmpty()
+            ? "check the node's kubelet and container runtime"
+            : "check the controller that owns the finalizer, or remove it");
+  }
+
+  private Verdict draining(Instant since, Stream<List<PodRef>> pods) {
+    for (PodView pod : node.drain().terminating()) {
+      if (!pod.termination().stuckAt().isAfter(node.context().now())) {
+        return stuck(pod);
+      }
+    }
+    return verdict(
+        Reason.DRAINING,
+        "draining " + DrainTexts.pods(pods.flatMap(List::stream).toList()),
+        new Since.At(since),
+        "");
+  }
+
+  private Verdict verdict(Reason reason, String message, Since since, String release) {
+    return new Verdict(node.name(), packageName, reason, message, since, release);
+  }
+}

@@ -1,0 +1,78 @@
+package io.nodewright.engine.internal.plan.interrupt;
+
+import io.nodewright.engine.action.InterruptJob;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.work.BlockingJob;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.Map;
+import java.util.Optional;
+
+/// An earlier interrupt Job that could be mistaken for the next one. It is deleted before any
+/// record changes.
+///
+/// @param job that Job
+/// @param failed whether it is the mark of an interrupt that failed permanently: people clear that
+record EarlierInterrupt(JobFacts job, boolean failed) {
+
+  /// An earlier Job under the name that the new one needs, or of packages that the new one is for.
+  ///
+  /// @param next the new one
+  /// @param entries the node's record
+  static Optional<EarlierInterrupt> before(
+      InterruptJob next, NodeContext node, Map<PackageRef, PackageRecord> entries) {
+    return node.ownJobs().stream()
+        .filter(job -> job.key().stage() == next.key().stage())
+        .filter(job -> sameName(job, next) || job.unfinished() || ranBefore(job, next))
+        .findFirst()
+        .map(job -> new EarlierInterrupt(job, failed(job, entries)));
+  }
+
+  /// A Job whose interrupt cannot be read may have any name.
+  private static boolean sameName(JobFacts job, InterruptJob next) {
+    return switch (job.run().interrupt()) {
+      case Interrupt.Of(var type, var _) -> type == next.interrupt().type();
+      case Interrupt.None _ -> true;
+    };
+  }
+
+  /// A success of an interrupt of another kind that did for one of these packages too: it would
+  /// vouch for a member of this one.
+  private static boolean ranBefore(JobFacts job, InterruptJob next) {
+    return job.phase() instanceof JobPhase.Complete
+        && job.processed()
+        && next.covers().stream().anyMatch(job.covers()::contains);
+  }
+
+  private static boolean failed(JobFacts job, Map<PackageRef, PackageRecord> entries) {
+    PackageRecord host = entries.get(job.key().ref());
+    return job.phase() instanceof JobPhase.Failed
+        && !job.deleting()
+        && host != null
+        && host.at(job.key().stage(), StageState.ERRORING);
+  }
+
+  /// Whether it has told all that it has to tell and is still to be deleted.
+  boolean mayGo() {
+    return !failed && !job.unfinished() && job.processed() && !job.deleting();
+  }
+
+  Verdict waitReason() {
+    BlockingJob blocking = new BlockingJob(job);
+    return failed
+        ? blocking.verdict(
+            "",
+            Reason.WAITS_FOR_INTERRUPT,
+            "waiting until the failed interrupt of %s is cleared"
+                .formatted(job.key().ref().shown()),
+            "delete Job " + job.name() + " once its cause is fixed")
+        : blocking.waitReason(
+            "", Reason.WAITS_FOR_JOB_TO_GO, "waiting until %s of an earlier interrupt is gone");
+  }
+}

@@ -1,0 +1,47 @@
+package io.nodewright.engine.internal.plan.interrupt;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.drain.PodRef;
+import io.nodewright.engine.drain.PodView;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.status.Texts;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// The last checks of a node's pods before its interrupt Job is created. A check that fails ends
+/// the node's action list.
+final class InterruptChecks {
+  private InterruptChecks() {}
+
+  static void run(NodeContext node, NodeWork work, Interrupt.Type type) {
+    ReconcileContext context = node.context();
+    List<PodView> pods = context.seen().pods().onNodes().getOrDefault(node.name(), List.of());
+    work.first(
+        new Action.ConfirmPods(
+            node.name(),
+            pods.stream()
+                .map(pod -> pod.ref().uid())
+                .collect(Collectors.toCollection(TreeSet::new))));
+    List<PodRef> tolerant =
+        pods.stream().filter(PodView::tolerantWorkload).map(PodView::ref).sorted().toList();
+    if (type != Interrupt.Type.REBOOT || tolerant.isEmpty()) {
+      return;
+    }
+    if (!context.view().spec().drain().disableEviction()) {
+      tolerant.forEach(
+          pod -> work.first(new Action.CheckEviction(pod, node.node(), context.view())));
+    }
+    String note =
+        "[%s] rebooting node %s will stop pods that tolerate the cordon and were not drained: %s"
+            .formatted(
+                context.name(),
+                node.name(),
+                Texts.some(tolerant.stream().map(PodRef::shown).toList()));
+    work.emit(EventType.PODS_NOT_DRAINED, note);
+  }
+}

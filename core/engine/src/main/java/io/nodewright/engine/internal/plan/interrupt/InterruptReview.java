@@ -1,0 +1,169 @@
+package io.nodewright.engine.internal.plan.interrupt;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.drain.DrainTexts;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.job.PackageWaits;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.interrupt.InterruptEvidence;
+import io.nodewright.engine.interrupt.InterruptResult;
+import io.nodewright.engine.interrupt.RestartVerdict;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.JobResult;
+import io.nodewright.engine.lifecycle.Limit;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Records the progress of an interrupt Job and enforces its restart limit.
+public final class InterruptReview {
+
+  private final NodeContext node;
+  private final NodeWork work;
+
+  public InterruptReview(NodeContext node, NodeWork work) {
+    this.node = node;
+    this.work = work;
+  }
+
+  /// What the Job changes in the record.
+  public JobResult result(JobFacts job) {
+    return InterruptResult.of(job, work.entries(), node.context().now());
+  }
+
+  /// Stores the ID of a Job that an earlier operator created, so that a retry reuses it.
+  public void adoptId(JobFacts job) {
+    for (PackageRef ref : job.covers()) {
+      PackageRecord entry = work.entries().get(ref);
+      if (entry != null
+          && entry.stage() == job.key().stage()
+          && entry.state() != StageState.COMPLETE
+          && entry.pending().interruptId().isEmpty()) {
+        work.put(entry.withPending(entry.pending().withInterruptId(job.run().resourceId())));
+      }
+    }
+  }
+
+  /// Ends a Job that has spent its restarts.
+  public void judge(JobFacts job) {
+    switch (RestartVerdict.of(job)) {
+      case RestartVerdict.GoesOn _ -> {}
+      case RestartVerdict.Spent(int restarts) -> {
+        String cause = InterruptEvidence.of(job).cause();
+        work.then(new Action.EndInterruptJob(job, restarts, cause));
+        work.emit(
+            EventType.RESTART_LIMIT_EXCEEDED,
+            "[%s] interrupt Job %s on node %s ended after %d restarts (allowance %d)%s"
+                .formatted(
+                    node.context().name(),
+                    job.name(),
+                    node.name(),
+                    restarts,
+                    job.restartAllowance(),
+                    cause.isEmpty() ? "" : "; last error: " + cause));
+      }
+    }
+  }
+
+  /// Reports a Job that is seen first, by its name.
+  public void emitStart(JobFacts job) {
+    String note =
+        "[%s] %s for packages %s (Job %s)"
+            .formatted(
+                node.context().name(), PackageWaits.interruptType(job), covered(job), job.name());
+    work.emitOnChange("interrupt " + job.uid(), "", EventType.INTERRUPT_STARTED, note);
+  }
+
+  /// Tells, once while this process lives, of a Job that counts as failed although it cannot end:
+  /// no other event comes of it while the node stays away.
+  public void emitNeverBack(JobFacts job) {
+    if (!InterruptResult.neverBack(job, node.context().now())) {
+      return;
+    }
+    String note =
+        "[%s] interrupt Job %s for packages %s on node %s counts as failed: %s"
+            .formatted(
+                node.context().name(),
+                job.name(),
+                covered(job),
+                node.name(),
+                PackageWaits.NEVER_BACK_CAUSE);
+    work.emitOnChange("never back " + job.uid(), "", EventType.NODE_NEVER_BACK, note);
+  }
+
+  /// Tells how a finished Job ended, before it is marked as recorded.
+  public void emitEnd(JobFacts job, JobResult result) {
+    switch (job.phase()) {
+      case JobPhase.Complete _ -> {
+        if (result.changesRecord()) {
+          work.emit(
+              EventType.INTERRUPT_COMPLETED,
+              "[%s] %s complete".formatted(node.context().name(), PackageWaits.interruptType(job)));
+        }
+      }
+      case JobPhase.Failed failed -> {
+        if (failed.reason().equals("DeadlineExceeded")) {
+          work.emit(
+              EventType.INTERRUPT_DEADLINE_EXCEEDED,
+              "[%s] interrupt Job %s on node %s reached its deadline of %s"
+                  .formatted(
+                      node.context().name(),
+                      job.name(),
+                      node.name(),
+                      DrainTexts.shown(deadline(job))));
+        }
+      }
+      case JobPhase.Unfinished _, JobPhase.Failing _, JobPhase.Lost _ -> {}
+    }
+  }
+
+  /// Members that are still covered by a Job whose success is recorded already.
+  public void promote() {
+    if (node.ownJobs().isEmpty()) {
+      return; // a Job has to tell of it
+    }
+    List<PackageRecord> entries = List.copyOf(work.entries().values());
+    for (PackageRecord entry : entries) {
+      if (entry.openAt(Stage.INTERRUPT)) {
+        return;
+      }
+    }
+    for (PackageRecord entry : entries) {
+      if (entry.at(Stage.INTERRUPT, StageState.SKIPPED) && satisfied(entry)) {
+        work.put(InterruptResult.completed(entry, entry.restarts()));
+        work.judged(entry.ref());
+      }
+    }
+  }
+
+  private boolean satisfied(PackageRecord entry) {
+    List<JobFacts> covering =
+        node.ownJobs().stream()
+            .filter(job -> job.key().stage() == Stage.INTERRUPT)
+            .filter(job -> job.covers().contains(entry.ref()))
+            .toList();
+    return covering.stream().noneMatch(JobFacts::unfinished)
+        && covering.stream()
+            .anyMatch(job -> job.phase() instanceof JobPhase.Complete && !job.deleting());
+  }
+
+  private static String covered(JobFacts job) {
+    return job.covers().stream().map(PackageRef::name).collect(Collectors.joining(", "));
+  }
+
+  /// As it would be set now; the Job's own is not kept.
+  private Duration deadline(JobFacts job) {
+    return Optional.ofNullable(node.packages().get(job.key().ref().name()))
+        .map(PackageSpec::stageTimeout)
+        .orElse(new Limit.Inherited())
+        .or(node.context().settings().stageTimeout());
+  }
+}

@@ -1,0 +1,136 @@
+package io.nodewright.engine.internal.plan.job;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.engine.snapshot.FirstNode;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// Assigns `SKYHOOK_NODE_ORDER` when a node's first Job of a package version is created. Nodes are
+/// planned in name order, which breaks ties.
+public final class NodeOrders {
+
+  /// In [Decision#emittedEvents][io.nodewright.engine.Decision], where no node's key starts with a
+  /// space.
+  private static final String LAST_ASSIGNED = " order ";
+
+  private final ReconcileContext context;
+  private final SortedMap<String, PackageOrder> packages = new TreeMap<>();
+  private final SortedMap<String, String> lastAssigned = new TreeMap<>();
+
+  public NodeOrders(ReconcileContext context) {
+    this.context = context;
+    for (String name : context.packages().keySet()) {
+      String before = context.emittedBefore().get(LAST_ASSIGNED + name);
+      if (before != null) {
+        lastAssigned.put(LAST_ASSIGNED + name, before);
+      }
+    }
+  }
+
+  /// The number for a Job that is about to start, stored with this reconcile's patch.
+  ///
+  /// @return empty if the Job has to wait, which is reported to `waits`
+  public OptionalInt assign(
+      NodeContext node, NodeWork work, PackageSpec spec, Stage stage, Consumer<Verdict> waits) {
+    Optional<ConfigMapView> configMap = context.configMap(spec.ref());
+    if (stage.isUninstall() || node.busy() || configMap.isEmpty()) {
+      // An uninstall is no rollout of a version, and a busy node's plan is discarded.
+      NodeOrder own = node.rollout().orders().get(spec.name());
+      return OptionalInt.of(
+          own != null && own.assigned()
+              ? own.number()
+              : context.view().status().nodeOrder().getOrDefault(node.name(), 0));
+    }
+    PackageOrder order =
+        packages.computeIfAbsent(
+            spec.name(), _ -> new PackageOrder(context, spec, configMap.get(), lastAssigned(spec)));
+    switch (order.assign(node)) {
+      case PackageOrder.Result.Wait(String first, Instant until) -> {
+        work.waitUntil(until);
+        waits.accept(
+            new Verdict(
+                node.name(),
+                "",
+                Verdict.Reason.WAITS_FOR_WRITE,
+                "waiting until %s has started as the first node".formatted(first),
+                new Since.Unknown(),
+                ""));
+        return OptionalInt.empty();
+      }
+      case PackageOrder.Result.Assigned(NodeOrder assigned, List<Action> before) -> {
+        before.forEach(work::first);
+        if (!assigned.equals(node.rollout().orders().get(spec.name()))) {
+          lastAssigned.put(
+              LAST_ASSIGNED + spec.name(),
+              assigned.rollout() + " " + assigned.number() + " " + node.name());
+        }
+        work.put(work.rollout().withOrder(spec.name(), assigned));
+        return OptionalInt.of(assigned.number());
+      }
+    }
+  }
+
+  /// The highest number handed out, unless its write has failed and left it free.
+  private NodeOrder lastAssigned(PackageSpec spec) {
+    String[] parts = lastAssigned.getOrDefault(LAST_ASSIGNED + spec.name(), "0 -1 ").split(" ", 3);
+    boolean uncertain =
+        !context.seen().nodes().containsKey(parts[2])
+            || context.seen().busyNodes().containsValue(context.name());
+    return new NodeOrder(
+        "", Integer.parseInt(parts[0]), uncertain ? Integer.parseInt(parts[1]) : -1);
+  }
+
+  /// What the next reconcile needs to avoid numbers whose writes are in flight.
+  public SortedMap<String, String> memory() {
+    return lastAssigned;
+  }
+
+  /// Marks the claims whose node has its number, so that 0 stays taken if that Node is deleted.
+  public List<Action> confirmClaims(ConfigGates gates) {
+    List<Action> actions = new ArrayList<>();
+    for (PackageSpec spec : context.packages().values()) {
+      context
+          .configMap(spec.ref())
+          .filter(map -> !gates.opening(spec) && used(map.firstNode(), spec))
+          .ifPresent(
+              map -> {
+                FirstNode claim = map.firstNode();
+                actions.add(
+                    new Action.ClaimFirstNode(
+                        map,
+                        new FirstNode(
+                            claim.rollout(),
+                            claim.node(),
+                            claim.nodeUid(),
+                            claim.claimed(),
+                            true)));
+              });
+    }
+    return actions;
+  }
+
+  private boolean used(FirstNode claim, PackageSpec spec) {
+    NodeView node = context.seen().nodes().get(claim.node());
+    return !claim.started()
+        && node != null
+        && new NodeOrder(spec.ref().version(), claim.rollout(), 0)
+            .equals(node.record(context.name()).rollout().value().orders().get(spec.name()));
+  }
+}

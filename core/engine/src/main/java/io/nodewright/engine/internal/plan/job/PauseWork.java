@@ -1,0 +1,35 @@
+package io.nodewright.engine.internal.plan.job;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.lifecycle.JobFacts;
+
+/// Suspends a node's unfinished Jobs while the NodeWright is paused, and resumes them afterwards.
+public final class PauseWork {
+
+  private PauseWork() {}
+
+  /// Pause suspends, resume lifts the suspension as soon as the Job may continue; a Job suspended
+  /// by hand is resumed too. Jobs that no longer match go first: they are deleted in this reconcile
+  /// and resumed in none.
+  public static void run(NodeContext node, NodeWork work) {
+    boolean paused = node.context().view().paused();
+    boolean disabled = node.context().view().disabled();
+    for (JobFacts job : node.ownJobs()) {
+      if (!job.unfinished() || !work.counts(job)) {
+        continue;
+      }
+      if (paused && !job.suspended()) {
+        work.then(new Action.SuspendJob(job, true));
+      } else if (!paused
+          && !disabled
+          && job.suspended()
+          && node.keeps(job)
+          && new Resumption(node).may(job)) {
+        work.metadata();
+        work.then(new Action.SuspendJob(job, false));
+      }
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.nodewright.engine.internal.plan.job;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.lifecycle.Evidence;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.PodRejection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// Reports package pods that are rejected or cannot start. A note on the Job prevents repeated
+/// events.
+public final class StuckPods {
+
+  /// How long a Job may be without a Pod before that is reported.
+  static final Duration POD_MISSED = Duration.ofMinutes(2);
+
+  private static final String POD_REJECTED = "PodRejected";
+
+  private final NodeContext node;
+  private final NodeWork work;
+  private final JobFacts job;
+
+  private StuckPods(NodeContext node, NodeWork work, JobFacts job) {
+    this.node = node;
+    this.work = work;
+    this.job = job;
+  }
+
+  /// Tells what is new.
+  ///
+  /// @param job an unfinished Job
+  /// @param evidence what its Pods tell
+  public static void emit(NodeContext node, NodeWork work, JobFacts job, Evidence evidence) {
+    StuckPods pods = new StuckPods(node, work, job);
+    if (evidence.stuck()) {
+      pods.cannotStart(evidence);
+    } else if (missedAt(job).filter(at -> !at.isAfter(node.context().now())).isPresent()) {
+      pods.missed();
+    }
+  }
+
+  /// When to read the events of a Job that has no pod. A known cause is read again, since it can
+  /// change.
+  public static Optional<Instant> missedAt(JobFacts job) {
+    boolean without =
+        job.phase() instanceof JobPhase.Unfinished
+            && !job.suspended()
+            && !job.deleting()
+            && !job.activeSince().equals(Instant.EPOCH)
+            && job.attempts().isEmpty()
+            && job.failedAttempts() == 0;
+    if (!without) {
+      return Optional.empty();
+    }
+    Optional<PodRejection> known = PodRejection.of(job.notes());
+    return known.isEmpty()
+        ? Optional.of(job.activeSince().plus(POD_MISSED))
+        : known
+            .filter(each -> !each.message().isEmpty())
+            .map(each -> each.readAt().plus(POD_MISSED));
+  }
+
+  private void cannotStart(Evidence evidence) {
+    String action = evidence.pullFailure() ? "ImagePullFailed" : "ContainerNotStarted";
+    String once = action + " " + evidence.inTrouble();
+    if (job.notes().contains(once)) {
+      return;
+    }
+    work.emit(
+        evidence.pullFailure() ? EventType.IMAGE_PULL_FAILED : EventType.CONTAINER_NOT_STARTED,
+        note(evidence.cause()));
+    noted(once);
+  }
+
+  private void missed() {
+    SortedSet<String> notes = new PodRejection(node.context().now(), "").addTo(job.notes());
+    if (notes.add(POD_REJECTED)) {
+      work.emit(
+          EventType.POD_REJECTED,
+          note(
+              "Job %s has had no Pod for %d s; the API server may be rejecting its pods: see the events of"
+                      .formatted(
+                          job.name(),
+                          Duration.between(job.activeSince(), node.context().now()).toSeconds())
+                  + " the Job"));
+    }
+    work.then(new Action.NoteOnJob(job, notes));
+  }
+
+  private void noted(String once) {
+    SortedSet<String> told = new TreeSet<>(job.notes());
+    told.add(once);
+    work.then(
+        new Action.NoteOnJob(job, told)); // effects first, so that it is reported at least once
+  }
+
+  private String note(String what) {
+    return "Package [%s] stage [%s] on node [%s]: %s"
+        .formatted(job.key().ref().shown(), job.key().stage().word(), node.name(), what);
+  }
+}

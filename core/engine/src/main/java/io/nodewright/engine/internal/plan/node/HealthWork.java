@@ -1,0 +1,147 @@
+package io.nodewright.engine.internal.plan.node;
+
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.Verification.State;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Records on the Node which health checks its work has to pass, and reports the wait for them.
+public final class HealthWork {
+  private HealthWork() {}
+
+  /// Whether the NodeWright has a check to wait for after this reconcile.
+  public static boolean pending(NodeContext node, NodeWork work) {
+    return governed(node, work) || node.health().pending();
+  }
+
+  private static boolean governed(NodeContext node, NodeWork work) {
+    return !node.ignored()
+        && !node.context().seen().maintenancePolicies().isEmpty()
+        && (work.disrupts() || (DisruptiveWork.begun(node) && !node.stagesEnded()))
+        && !PolicyExemption.applies(node)
+        && !PolicyExemption.policies(node).isEmpty();
+  }
+
+  /// Call after the stages and the cordon were planned, so that the annotation is in their patch.
+  public static void run(NodeContext node, NodeWork work) {
+    boolean governed = governed(node, work);
+    if (!governed && (node.ignored() || node.node().verifications().isEmpty())) {
+      return;
+    }
+    SortedMap<String, Verification> next = carriedOver(node, work);
+    for (String name : governed ? PolicyExemption.policies(node) : List.<String>of()) {
+      next.put(
+          name,
+          restarted(
+              node,
+              work,
+              Objects.requireNonNull(node.context().seen().maintenancePolicies().get(name))));
+    }
+    store(node, work, next);
+  }
+
+  /// As [#run], on a node that the NodeWright is leaving.
+  public static void leave(NodeContext node, NodeWork work) {
+    store(node, work, carriedOver(node, work));
+  }
+
+  private static void store(NodeContext node, NodeWork work, SortedMap<String, Verification> next) {
+    next.replaceAll((_, each) -> each.withReboot(work.reboot(each.reboot())));
+    if (!next.equals(node.node().verifications())) {
+      work.edit(new NodeEdit.PutUnverified(next));
+    }
+  }
+
+  /// Drops the entries of deleted policies, which nobody else would. A soak counts from the
+  /// uncordon.
+  private static SortedMap<String, Verification> carriedOver(NodeContext node, NodeWork work) {
+    SortedMap<String, Verification> all = new TreeMap<>(node.node().verifications());
+    all.keySet().retainAll(node.context().seen().maintenancePolicies().keySet());
+    Instant now = node.context().now().truncatedTo(ChronoUnit.SECONDS);
+    all.replaceAll(
+        (_, each) ->
+            work.releasesCordon()
+                    && each.state() == State.PASSED
+                    && each.nodeWrights().contains(node.context().name())
+                    && node.stagesEnded()
+                ? new Verification(
+                    each.nodeWrights(), State.PASSED, now, "", each.reboot(), each.terms())
+                : each);
+    return all;
+  }
+
+  private static Verification restarted(
+      NodeContext node, NodeWork work, MaintenancePolicyView policy) {
+    String name = node.context().name();
+    Instant now = node.context().now().truncatedTo(ChronoUnit.SECONDS);
+    Verification stored = node.node().verifications().get(policy.name());
+    if (stored == null || stored.state() == State.PASSED) {
+      return new Verification(
+          List.of(name),
+          State.PENDING,
+          now,
+          "",
+          Verification.Reboot.NONE,
+          Verification.Terms.of(policy.spec()));
+    }
+    // The new time also fails any patch with a result from before this Job.
+    return stored.awaitedBy(name) && !work.disrupts()
+        ? stored
+        : new Verification(
+            Stream.concat(stored.nodeWrights().stream(), Stream.of(name)).toList(),
+            State.PENDING,
+            now,
+            stored.failure(),
+            stored.reboot(),
+            stored.terms());
+  }
+
+  /// Reports the worst result of a node whose stages have ended.
+  public static void report(NodeContext node, NodeWork work) {
+    node.health().awaited().entrySet().stream()
+        .max(Comparator.comparing(each -> each.getValue().state()))
+        .ifPresent(worst -> report(node, work, worst.getKey(), worst.getValue()));
+  }
+
+  private static void report(
+      NodeContext node, NodeWork work, String policy, Verification verification) {
+    String cordon =
+        work.holdsCordon() && node.node().unschedulable() ? "; the node stays cordoned" : "";
+    if (!verification.failing()) {
+      work.report(
+          "",
+          Reason.HEALTH_CHECK_PENDING,
+          "waiting for the health checks of MaintenancePolicy " + policy + cordon,
+          new Since.Unknown(),
+          "");
+      return;
+    }
+    boolean timedOut = verification.state() == State.TIMED_OUT;
+    work.report(
+        "",
+        timedOut ? Reason.HEALTH_CHECK_TIMED_OUT : Reason.HEALTH_CHECK_FAILING,
+        "the node %s a health check of MaintenancePolicy %s%s: %s%s"
+            .formatted(
+                timedOut ? "still fails" : "fails",
+                policy,
+                timedOut ? " after healthTimeout" : "",
+                verification.failure(),
+                cordon),
+        new Since.At(verification.since()),
+        "correct the spec or the check, or repair the node; it completes when the check passes");
+  }
+}

@@ -1,0 +1,50 @@
+package io.nodewright.engine.internal.plan.node;
+
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.Reboot;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.plan.drain.DrainMarks;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.scheduling.NodeAdmission;
+import java.time.Instant;
+
+/// Keeps on the Node what would otherwise be lost with a status: its batch, whether disruptive work
+/// has begun, its drain, and its last handled boot.
+public final class RolloutMarks {
+
+  private RolloutMarks() {}
+
+  /// Call after all other rules, so that the marks are in the patch that starts the work.
+  ///
+  /// @param settled whether nothing is left to run after this reconcile
+  public static void run(NodeContext node, NodeWork work, NodeAdmission slot, boolean settled) {
+    boolean begun = work.disrupts() || DisruptiveWork.begun(node);
+    work.put(
+        work.rollout()
+            .withDisrupting(
+                begun && (!settled || node.health().keepsCordon()) && !work.releasesCordon())
+            .withDrain(DrainMarks.next(node, work, slot, settled, begun))
+            .withBootId(bootId(node)));
+    if (settled) {
+      work.put(work.rollout().withOrderKept(false));
+    }
+
+    ReconcileContext context = node.context();
+    Instant batch = context.view().status().nodePriority().get(node.name());
+    if (batch != null
+        && slot.running()
+        && !context.view().spec().deploymentPolicy().isEmpty()
+        && work.patches()) {
+      work.put(work.rollout().withBatch(batch));
+    }
+  }
+
+  private static String bootId(NodeContext node) {
+    if (!node.context().settings().reapplyOnReboot()) {
+      return "";
+    }
+    boolean known = node.reboot().handled() && !node.node().bootId().isEmpty();
+    return known ? node.node().bootId() : Reboot.handledBootId(node.context().view(), node.node());
+  }
+}

@@ -1,0 +1,105 @@
+package io.nodewright.engine.internal.plan.node;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.action.NodeActions;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.drain.PersistentCordon;
+import io.nodewright.engine.gate.TaintStep;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict.Reason;
+import io.nodewright.engine.status.Verdicts;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Adds and removes the runtime-required taint.
+public final class TaintWork {
+
+  private TaintWork() {}
+
+  /// New nodes of the NodeWright that get the taint before anything else.
+  public static List<NodeActions> newNodes(ReconcileContext context, Verdicts.Builder verdicts) {
+    List<NodeActions> all = new ArrayList<>();
+    if (!context.view().spec().autoTaintNewNodes()) {
+      return all;
+    }
+    for (NodeView view : context.seen().nodes().values()) {
+      if (view.untouched()
+          && context.runtimeGate().step(view) instanceof TaintStep.Apply(List<String> forWhom)
+          && forWhom.contains(context.name())) {
+        NodeContext node = new NodeContext(context, view);
+        NodeWork work = new NodeWork(node);
+        work.leaveRecords();
+        work.report(
+            "",
+            Reason.WAITS_FOR_TAINT,
+            "new node; adding the runtime-required taint",
+            new Since.Unknown(),
+            "");
+        verdicts.addAll(work.verdicts());
+        if (forWhom.getFirst().equals(context.name()) && !node.busy()) {
+          apply(node, work);
+          all.add(new NodeActions(view.name(), true, work.actions()));
+        }
+      }
+    }
+    return all;
+  }
+
+  /// Taints a node that was rebooted, where the NodeWright is the first that has to.
+  static void rebooted(NodeContext node, NodeWork work) {
+    if (node.taintStep() instanceof TaintStep.Apply(List<String> forWhom)
+        && forWhom.getFirst().equals(node.context().name())) {
+      apply(node, work);
+    }
+  }
+
+  private static void apply(NodeContext node, NodeWork work) {
+    ReconcileContext context = node.context();
+    work.then(
+        new Action.TaintNode(node.node(), context.view(), context.runtimeGate().configured()));
+    work.emit(EventType.TAINTED, "runtime-required taint applied");
+  }
+
+  /// Takes the taint off where everybody is through, and cordons in the same write where that is
+  /// asked for; else removes the mark of a cordon that somebody has lifted. An own cordon that is
+  /// released in this reconcile goes first: the release may make the node schedulable.
+  public static void run(NodeContext node, NodeWork work) {
+    TaintStep step = node.taintStep();
+    if (step instanceof TaintStep.Remove remove && !work.releasesCordon()) {
+      remove(node, work, remove.taints());
+      persistentCordon(node, work, remove.cordon());
+      return;
+    }
+    if (step instanceof TaintStep.Keep(List<String> by) && node.complete()) {
+      work.report(
+          "",
+          Reason.WAITS_FOR_OTHERS,
+          "keeps the runtime-required taint for " + String.join(", ", by),
+          new Since.Unknown(),
+          "see NodeWright " + by.getFirst());
+    }
+    persistentCordon(node, work, false);
+  }
+
+  public static void remove(NodeContext node, NodeWork work, List<Taint> taints) {
+    work.edit(new NodeEdit.RemoveTaints(taints));
+    work.emit(EventType.UNTAINTED, "runtime-required taint removed");
+  }
+
+  private static void persistentCordon(NodeContext node, NodeWork work, boolean asked) {
+    if (!asked && !node.node().persistentCordon()) {
+      return; // nearly always: nothing to place, and no mark to take away
+    }
+    switch (PersistentCordon.of(node.node().cordon(node.context().name()), asked)) {
+      case PersistentCordon.Place _ -> work.edit(new NodeEdit.PlacePersistentCordon());
+      case PersistentCordon.Unmark _ -> work.edit(new NodeEdit.UnmarkPersistentCordon());
+      case PersistentCordon.Nothing _ -> {}
+    }
+  }
+}

@@ -1,0 +1,238 @@
+package io.nodewright.engine.internal.plan.stage;
+
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RecordSize;
+import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.plan.interrupt.InterruptStarts;
+import io.nodewright.engine.internal.plan.job.PackageWaits;
+import io.nodewright.engine.internal.plan.work.BlockingJob;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.interrupt.OwedInterrupt;
+import io.nodewright.engine.lifecycle.DependencyGraph;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.Refusal;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// Checks whether one package's next stage may start, and records the wait reason if not.
+final class StageHolds {
+
+  private final NodeContext node;
+  private final NodeWork work;
+  private final ConfigGates gates;
+  private final PackageWaits verdicts;
+  private final Optional<Verdict> hold;
+  private final InterruptStarts interrupts;
+  private final SortedSet<PackageRef> drainHeld = new TreeSet<>();
+  private boolean turnTaken;
+
+  /// @param hold why no stage may start on this node at all; empty when stages may
+  /// @param interrupts what interrupts are ready, asked first
+  StageHolds(
+      NodeContext node,
+      NodeWork work,
+      ConfigGates gates,
+      PackageWaits verdicts,
+      Optional<Verdict> hold,
+      InterruptStarts interrupts) {
+    this.node = node;
+    this.work = work;
+    this.gates = gates;
+    this.verdicts = verdicts;
+    this.hold = hold;
+    this.interrupts = interrupts;
+  }
+
+  /// Notes that a stage starts in this reconcile: with `serial` the turn is taken.
+  void started() {
+    turnTaken = true;
+  }
+
+  /// Whether something keeps the stage from starting now; if so, it is said.
+  boolean held(PackageSpec spec, PackageRecord record) {
+    if (heldAsAWhole(spec)) {
+      return true;
+    }
+    if (work.wasJudged(spec.ref())) {
+      turnTaken = true;
+      return verdicts.report(spec, Reason.WAITS_FOR_WRITE, "recording the last stage's result");
+    }
+    return heldByConfig(spec)
+        || heldByPackages(spec, record)
+        || heldBySize(spec, record)
+        || heldByInterrupt(spec)
+        || heldByDrain(spec, record)
+        || takesTurn(heldByObjects(spec, record))
+        || heldBySerial(spec);
+  }
+
+  boolean heldAsAWhole(PackageSpec spec) {
+    return hold.isPresent() && verdicts.report(spec, hold.get());
+  }
+
+  /// A stage that started now would run with data that is about to be replaced.
+  private boolean heldByConfig(PackageSpec spec) {
+    return gates.opening(spec)
+        && takesTurn(
+            verdicts.report(spec, Reason.CONFIG_CHANGE_OPENING, "applying a configMap change"));
+  }
+
+  /// A package that has begun and waits for its own objects keeps its turn.
+  private boolean takesTurn(boolean waitsForObjects) {
+    turnTaken |= waitsForObjects;
+    return waitsForObjects;
+  }
+
+  boolean heldByPackages(PackageSpec spec, PackageRecord record) {
+    ReconcileContext context = node.context();
+    if (record.stage().isUninstall()) {
+      List<PackageRef> dependents =
+          DependencyGraph.dependentsToGoFirst(
+              spec, node.packages(), work.entries(), context.view().deleting());
+      return !dependents.isEmpty()
+          && verdicts.report(
+              spec,
+              Reason.WAITS_FOR_DEPENDENCY,
+              "waiting until " + PackageWaits.shown(dependents) + " is uninstalled");
+    }
+    if (context.view().deleting()) {
+      return !PackageProgress.mustEnd(work.entries(), record, context.uninstalls(spec))
+          && verdicts.report(spec, Reason.BEING_DELETED, "the NodeWright is being deleted");
+    }
+    if (context.graph().cyclic().contains(spec.name())) {
+      return verdicts.report(
+          spec,
+          Reason.SPEC_UNUSABLE,
+          "depends on itself",
+          new Since.Unknown(),
+          "remove one dependsOn entry of the cycle");
+    }
+    Optional<Verdict> broken = DependencyWait.of(context, spec);
+    if (broken.isPresent()) {
+      return verdicts.report(spec, broken.get());
+    }
+    List<PackageRef> waiting =
+        DependencyGraph.notDone(
+            spec, node.packages(), work.entries(), node.changedKeys(), context.view().deleting());
+    return !waiting.isEmpty()
+        && verdicts.report(
+            spec,
+            Reason.WAITS_FOR_DEPENDENCY,
+            "waiting for " + PackageWaits.shown(waiting) + " on this node");
+  }
+
+  /// A record that would outgrow its node is not begun.
+  private boolean heldBySize(PackageSpec spec, PackageRecord record) {
+    boolean fresh = !work.entries().containsKey(record.ref());
+    int excess = fresh ? RecordSize.excess(node, work.entries(), record) : 0;
+    return excess > 0
+        && verdicts.report(
+            spec,
+            Reason.RECORD_TOO_LARGE,
+            "the node's state annotations would be %d characters too large".formatted(excess),
+            new Since.Unknown(),
+            "clear packages that are no longer in the spec with kubectl nodewright reset"
+                + " --package, or use fewer packages");
+  }
+
+  /// While an interrupt runs on the node, of whatever NodeWright, or is about to, no stage begins.
+  private boolean heldByInterrupt(PackageSpec spec) {
+    for (JobFacts job : node.activeJobs()) {
+      if (job.key().stage().isInterrupt()) {
+        return verdicts.report(
+            spec,
+            new BlockingJob(job)
+                .waitReason(
+                    "", Reason.WAITS_FOR_INTERRUPT, "waiting until interrupt %s has ended"));
+      }
+    }
+    return interrupts.nodeClaimed()
+        && verdicts.report(
+            spec,
+            Reason.WAITS_FOR_INTERRUPT,
+            "waiting for an interrupt that is ready on this node");
+  }
+
+  /// Whether nothing but the want of a drained node keeps the stage from starting.
+  boolean onlyByDrain(PackageSpec spec, PackageRecord record) {
+    return drainHeld.contains(spec.ref()) && !work.wasJudged(record.ref());
+  }
+
+  /// A stage that needs a drained node waits for one.
+  private boolean heldByDrain(PackageSpec spec, PackageRecord record) {
+    if (!OwedInterrupt.needsDrain(spec, record, node.changedKeys(spec)) || node.drain().ready()) {
+      return false;
+    }
+    drainHeld.add(spec.ref());
+    verdicts.notDrained(spec);
+    return true;
+  }
+
+  private boolean heldByObjects(PackageSpec spec, PackageRecord record) {
+    for (JobFacts job : node.ownJobs()) {
+      if (inTheWay(job, spec, record)) {
+        return verdicts.waitsToGo(spec, job);
+      }
+    }
+    if (node.context().configMap(spec.ref()).isEmpty()) {
+      Optional<Refusal> rejected = node.context().configMapRefusal(spec.ref());
+      if (rejected.isPresent()) {
+        return verdicts.report(spec, verdicts.rejected(rejected.get()));
+      }
+      return verdicts.report(spec, Reason.WAITS_FOR_CONFIG_MAP, "waiting for its ConfigMap");
+    }
+    JobKey key = new JobKey(node.context().name(), spec.ref(), record.stage(), node.name());
+    Refusal refusal = node.context().seen().refusals().get(key);
+    if (refusal != null && refusal.retryAt().isAfter(node.context().now())) {
+      return verdicts.report(spec, verdicts.rejected(refusal));
+    }
+    return false;
+  }
+
+  private boolean inTheWay(JobFacts job, PackageSpec spec, PackageRecord record) {
+    return job.key().ref().name().equals(spec.name())
+        && (job.unfinished() || (isOf(job, record) && earlierRun(spec, record).isEmpty()));
+  }
+
+  /// A finished Job of an earlier run under the name that the stage needs: it goes before the
+  /// record moves.
+  Optional<JobFacts> earlierRun(PackageSpec spec, PackageRecord record) {
+    if (record.equals(node.entries().get(spec.ref()))) {
+      return Optional.empty();
+    }
+    for (JobFacts job : node.ownJobs()) {
+      if (isOf(job, record) && !job.unfinished() && job.processed() && !job.deleting()) {
+        return Optional.of(job);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isOf(JobFacts job, PackageRecord record) {
+    return job.key().ref().equals(record.ref()) && job.key().stage() == record.stage();
+  }
+
+  private boolean heldBySerial(PackageSpec spec) {
+    if (!node.context().view().spec().serial()) {
+      return false;
+    }
+    boolean otherAtWork =
+        turnTaken
+            || node.ownJobs().stream()
+                .anyMatch(job -> job.unfinished() && !job.key().ref().equals(spec.ref()));
+    return otherAtWork
+        && verdicts.report(
+            spec, Reason.WAITS_FOR_SERIAL_TURN, "serial: another package is running on this node");
+  }
+}

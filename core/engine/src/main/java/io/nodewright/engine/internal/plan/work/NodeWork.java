@@ -1,0 +1,343 @@
+package io.nodewright.engine.internal.plan.work;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.labels.NodeLabels;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.RolloutRecord;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/// Collects one node's record changes, ordered actions and wait reasons while the rules run.
+public final class NodeWork {
+
+  private final NodeContext node;
+  private SortedMap<PackageRef, PackageRecord> entries;
+  private boolean entriesAreOwn;
+  private RolloutRecord rollout;
+  private Records records = Records.STORED;
+  private boolean disrupts;
+  private boolean held;
+  private UnaryOperator<Verification.Reboot> reboot = UnaryOperator.identity();
+  private Instant retryAt = Instant.MAX;
+  private final SortedSet<String> judged = new TreeSet<>();
+  private final SortedSet<String> voided = new TreeSet<>();
+  private boolean metadataWritten;
+  private final List<NodeEdit> otherEdits = new ArrayList<>();
+  private final List<Action> first = new ArrayList<>();
+  private final List<Action> afterPatch = new ArrayList<>();
+  private final List<Action> last = new ArrayList<>();
+  private final SortedMap<String, String> emittedEvents = new TreeMap<>();
+  private final List<Verdict> verdicts = new ArrayList<>();
+
+  /// What becomes of the package records.
+  private enum Records {
+    STORED,
+    /// The annotation is removed, and `managed_<nw>` remembers what it held.
+    CLEARED,
+    /// Nothing is written, because the NodeWright is releasing the node or is not yet managing it.
+    UNTOUCHED
+  }
+
+  public NodeWork(NodeContext node) {
+    this.node = node;
+    this.rollout = node.rollout();
+    this.entries = node.entries();
+  }
+
+  /// The record as it will be after this reconcile's patch.
+  public SortedMap<PackageRef, PackageRecord> entries() {
+    return entriesAreOwn ? Collections.unmodifiableSortedMap(entries) : entries;
+  }
+
+  /// The record, to be changed: until then it is the stored one itself.
+  private SortedMap<PackageRef, PackageRecord> ownEntries() {
+    if (!entriesAreOwn) {
+      entries = new TreeMap<>(entries);
+      entriesAreOwn = true;
+    }
+    return entries;
+  }
+
+  /// Makes this the package's current record, whatever version the last one had.
+  public void put(PackageRecord record) {
+    if (!record.equals(entries.get(record.ref()))) {
+      ownEntries().keySet().removeIf(ref -> ref.name().equals(record.ref().name()));
+      ownEntries().put(record.ref(), record);
+    }
+  }
+
+  public void put(Map<PackageRef, PackageRecord> records) {
+    records.values().forEach(this::put);
+  }
+
+  public void remove(PackageRef ref) {
+    ownEntries().remove(ref);
+  }
+
+  /// Removes `nodeState_<nw>`, as a reset does.
+  public void clearRecords() {
+    ownEntries().clear();
+    records = Records.CLEARED;
+  }
+
+  public void leaveRecords() {
+    records = Records.UNTOUCHED;
+  }
+
+  /// Notes that nothing may start on the node.
+  public void hold() {
+    held = true;
+  }
+
+  /// `rollout_<nw>` as it will be after this reconcile's patch.
+  public RolloutRecord rollout() {
+    return rollout;
+  }
+
+  public void put(RolloutRecord changed) {
+    rollout = changed;
+  }
+
+  /// Notes that a Job starts which needs a drained node.
+  public void disrupt() {
+    disrupts = true;
+  }
+
+  public boolean disrupts() {
+    return disrupts;
+  }
+
+  /// Notes that a new reboot starts.
+  public void startReboot() {
+    reboot =
+        _ ->
+            new Verification.Reboot(
+                node.node().bootId(), node.context().now().truncatedTo(ChronoUnit.SECONDS), false);
+  }
+
+  /// Notes that a reboot's Job has succeeded.
+  public void completeReboot() {
+    reboot =
+        last ->
+            last.equals(Verification.Reboot.NONE)
+                ? last
+                : new Verification.Reboot(last.bootId(), last.started(), true);
+  }
+
+  /// The node's last reboot after this reconcile.
+  public Verification.Reboot reboot(Verification.Reboot stored) {
+    return reboot.apply(stored);
+  }
+
+  /// Notes a wait that depends on other nodes, and ends at that time if nothing else happens.
+  public void waitUntil(Instant time) {
+    retryAt = time.isBefore(retryAt) ? time : retryAt;
+  }
+
+  /// [Instant#MAX] unless the node waits for other nodes.
+  public Instant retryAt() {
+    return retryAt;
+  }
+
+  /// Notes that evidence changed the package's record in this reconcile: no stage of it starts
+  /// before a later reconcile has seen that stored.
+  public void judged(PackageRef ref) {
+    judged.add(ref.name());
+  }
+
+  public boolean wasJudged(PackageRef ref) {
+    return judged.contains(ref.name());
+  }
+
+  /// Notes that a Job counts no more, whatever becomes of it: it goes.
+  public void voided(JobFacts job) {
+    voided.add(job.name());
+  }
+
+  /// Whether the Job still tells anything: not once it is being deleted.
+  public boolean counts(JobFacts job) {
+    return !job.deleting() && !voided.contains(job.name());
+  }
+
+  /// Whether the own cordon is given back in this reconcile.
+  public boolean releasesCordon() {
+    for (NodeEdit edit : otherEdits) {
+      if (edit instanceof NodeEdit.ReleaseCordon) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Whether the NodeWright holds a cordon after this reconcile.
+  public boolean holdsCordon() {
+    return node.record().cordons() ? !releasesCordon() : otherEdits.contains(new NodeEdit.Cordon());
+  }
+
+  public void edit(NodeEdit edit) {
+    otherEdits.add(edit);
+  }
+
+  /// Before the patch.
+  public void first(Action action) {
+    first.add(action);
+  }
+
+  /// After the patch is stored, in the order given.
+  public void then(Action action) {
+    afterPatch.add(action);
+  }
+
+  /// The node-metadata ConfigMap is written, once, before what comes after.
+  public void metadata() {
+    if (!metadataWritten) {
+      metadataWritten = true;
+      ReconcileContext context = node.context();
+      then(
+          new Action.WriteNodeMetadata(node.node(), context.view(), context.packagesFingerprint()));
+    }
+  }
+
+  /// After everything else.
+  public void last(Action action) {
+    last.add(action);
+  }
+
+  /// Emits an event for a lasting situation, when it begins and when `text` changes. The event
+  /// comes first, because it reports what was observed.
+  ///
+  /// @param topic identifies the situation on this node
+  public void emitOnChange(String topic, String text, EventType type, String note) {
+    String key = node.name() + " " + topic;
+    emittedEvents.put(key, text);
+    if (!text.equals(node.context().emittedBefore().get(key))) {
+      first.addAll(node.events(type, note));
+    }
+  }
+
+  /// Emits an event once the patch is stored.
+  public void emit(EventType type, String note) {
+    afterPatch.addAll(node.events(type, note));
+  }
+
+  /// As [#emit(EventType, String)], with the stage as the action.
+  public void emit(EventType type, Stage stage, String note) {
+    afterPatch.addAll(node.events(type, stage.word(), note));
+  }
+
+  /// What was reported, by node and topic.
+  public SortedMap<String, String> emittedEvents() {
+    return Collections.unmodifiableSortedMap(emittedEvents);
+  }
+
+  public void report(
+      String packageName, Verdict.Reason reason, String message, Since since, String release) {
+    report(new Verdict(node.name(), packageName, reason, message, since, release));
+  }
+
+  public void report(Verdict verdict) {
+    verdicts.add(verdict);
+  }
+
+  public List<Verdict> verdicts() {
+    return List.copyOf(verdicts);
+  }
+
+  /// Whether the record is left as it is stored.
+  public boolean recordStays() {
+    return !entriesAreOwn;
+  }
+
+  /// Whether the node is patched.
+  public boolean patches() {
+    return !edits().isEmpty();
+  }
+
+  /// Publishes the node's status where it differs from what is stored.
+  public void publish(Status status) {
+    String word = status.word();
+    if (!node.record().statusText().equals(word) || !node.record().statusLabel().equals(word)) {
+      otherEdits.add(new NodeEdit.PutStatus(status));
+      ReconcileContext context = node.context();
+      NodeLabels.summary(context.seen(), node.node(), Map.of(context.name(), status), context.now())
+          .ifPresent(otherEdits::add);
+    }
+    String version = node.context().settings().operatorVersion();
+    if (!node.record().versionText().equals(version) && patches()) {
+      otherEdits.add(new NodeEdit.PutVersion(version));
+    }
+  }
+
+  /// All actions, in order.
+  public List<Action> actions() {
+    List<NodeEdit> edits = edits();
+    List<Action> all = new ArrayList<>(first);
+    if (!edits.isEmpty()) {
+      all.add(new Action.PatchNode(node.node(), node.context().name(), edits));
+    }
+    all.addAll(afterPatch);
+    all.addAll(last);
+    confirmNode(all);
+    return all;
+  }
+
+  private List<NodeEdit> edits() {
+    List<NodeEdit> edits = new ArrayList<>();
+    SortedMap<PackageRef, PackageRecord> storing =
+        held ? RecordEdits.withoutUnstarted(node, entries) : entries;
+    if (records == Records.STORED) {
+      RecordEdits.state(node, storing).ifPresent(edits::add);
+    }
+    edits.addAll(otherEdits);
+    if (!rollout.equals(node.rollout())) {
+      edits.add(new NodeEdit.PutRollout(rollout));
+    }
+    if (records != Records.UNTOUCHED) {
+      boolean managing = !edits.isEmpty() || !node.record().statusText().equals(NodeRecord.ABSENT);
+      RecordEdits.managed(node, records == Records.CLEARED ? node.entries() : storing, managing)
+          .ifPresent(edits::add);
+    }
+    return edits;
+  }
+
+  /// What the node carries is read before anything is taken away because of it. A patch before that
+  /// does as well: it tests the record.
+  private void confirmNode(List<Action> all) {
+    for (int i = 0; i < all.size() && !(all.get(i) instanceof Action.PatchNode); i++) {
+      if (takesAway(all.get(i))) {
+        all.add(i, new Action.ConfirmNode(node.node(), node.context().name()));
+        return;
+      }
+    }
+  }
+
+  /// Whether it ends work, sets a result aside or makes a pod leave.
+  private static boolean takesAway(Action action) {
+    return action instanceof Action.DeleteJob
+        || action instanceof Action.EndInterruptJob
+        || action instanceof Action.EvictPod
+        || action instanceof Action.DeletePod
+        || (action instanceof Action.MarkJobProcessed mark && !mark.seen().processed());
+  }
+}

@@ -1,0 +1,108 @@
+package io.nodewright.engine.internal.plan.work;
+
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.ManagedRecords;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.RecordSize;
+import io.nodewright.engine.lifecycle.CurrentRecords;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.Parsed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Turns a node's current package records into edits of `nodeState_<nw>` and `managed_<nw>`.
+final class RecordEdits {
+
+  private RecordEdits() {}
+
+  /// Leaves out the uninstalls of packages whose record was cleared. They begin when they are
+  /// stored.
+  static SortedMap<PackageRef, PackageRecord> withoutUnstarted(
+      NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
+    if (current.values().stream().noneMatch(entry -> unstarted(node, entry))) {
+      return current;
+    }
+    SortedMap<PackageRef, PackageRecord> started = new TreeMap<>(current);
+    started.values().removeIf(entry -> unstarted(node, entry));
+    return started;
+  }
+
+  private static boolean unstarted(NodeContext node, PackageRecord entry) {
+    return entry.stage() == Stage.UNINSTALL
+        && !node.record().entries().containsKey(entry.ref())
+        && entry.equals(node.entries().get(entry.ref()));
+  }
+
+  /// What the host has of packages without a stored record.
+  private static List<PackageRecord> cleared(NodeContext node) {
+    List<PackageRecord> cleared = new ArrayList<>(node.cleared().values());
+    for (PackageRecord entry : node.entries().values()) {
+      if (unstarted(node, entry)) {
+        Optional.ofNullable(node.record().managedEntries().get(entry.ref()))
+            .ifPresent(cleared::add);
+      }
+    }
+    return cleared;
+  }
+
+  /// The edit that stores `current`; empty if it is stored.
+  @SuppressWarnings("ReferenceEquality") // records that no rule changed are the stored map itself
+  static Optional<NodeEdit> state(NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
+    SortedMap<PackageRef, PackageRecord> stored = node.record().entries();
+    if (current == stored) {
+      return Optional.empty();
+    }
+    SortedMap<PackageRef, PackageRecord> put = new TreeMap<>(current);
+    put.values().removeIf(entry -> entry.equals(stored.get(entry.ref())));
+    SortedSet<PackageRef> remove = new TreeSet<>();
+    for (PackageRecord entry : stored.values()) {
+      if (!current.containsKey(entry.ref()) && !staysAsHistory(entry, node, current)) {
+        remove.add(entry.ref());
+      }
+    }
+    return put.isEmpty() && remove.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new NodeEdit.PutRecords(put, remove));
+  }
+
+  /// Upstream keeps the old version's record until an upgrade succeeds, and after a downgrade. The
+  /// record of an abandoned attempt is dropped, because other tools would report it as failing.
+  private static boolean staysAsHistory(
+      PackageRecord entry, NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
+    String name = entry.ref().name();
+    boolean abandoned =
+        node.entries().containsKey(entry.ref()) && entry.state() != StageState.COMPLETE;
+    return CurrentRecords.named(current, name)
+        .map(now -> now.sequence() > 0 && !abandoned)
+        .orElseGet(() -> CurrentRecords.named(node.entries(), name).isEmpty());
+  }
+
+  /// The edit that makes `managed_<nw>` follow `current`; empty if it does.
+  ///
+  /// @param create whether to write the annotation even if it has nothing to remember
+  static Optional<NodeEdit> managed(
+      NodeContext node, SortedMap<PackageRef, PackageRecord> current, boolean create) {
+    Parsed<NodeState> stored = node.record().managed();
+    NodeState.Known wanted =
+        node.unreadable().isPresent()
+            ? new NodeState.Known(node.record().managedEntries())
+            : ManagedRecords.of(current.values(), cleared(node));
+    if (wanted.equals(stored.value()) && (stored.present() || !create)) {
+      return Optional.empty();
+    }
+    NodeState.Known fitting =
+        RecordSize.fits(node, wanted) ? wanted : new NodeState.Known(new TreeMap<>());
+    return stored.present() && fitting.equals(stored.value())
+        ? Optional.empty()
+        : Optional.of(new NodeEdit.PutManaged(fitting));
+  }
+}

@@ -1,0 +1,74 @@
+package io.nodewright.engine.internal.scheduling;
+
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Set;
+
+/// The result of an [AdmissionCheck].
+public sealed interface Admission {
+  /// Open until the snapshot changes.
+  Admission OPEN = new Open(Instant.MAX);
+
+  /// When the result expires even if the snapshot is unchanged; [Instant#MAX] for never.
+  Instant until();
+
+  /// Work may start.
+  record Open(Instant until) implements Admission {}
+
+  /// No cordon, eviction or stage may start. Running Jobs finish.
+  ///
+  /// @param cause must use absolute times, because it is stored in the status
+  record Held(
+      Effect effect,
+      Reason reason,
+      String cause,
+      String remedy,
+      Since since,
+      Instant until,
+      Set<Option> options)
+      implements Admission {
+
+    public Held(
+        Effect effect, Reason reason, String cause, String remedy, Since since, Instant until) {
+      this(effect, reason, cause, remedy, since, until, Set.of());
+    }
+
+    /// Held until the snapshot changes.
+    public Held(Effect effect, Reason reason, String cause, String remedy) {
+      this(effect, reason, cause, remedy, new Since.Unknown(), Instant.MAX);
+    }
+
+    public Held with(Option option) {
+      Set<Option> more = EnumSet.of(option);
+      more.addAll(options);
+      return new Held(effect, reason, cause, remedy, since, until, more);
+    }
+
+    public boolean has(Option option) {
+      return options.contains(option);
+    }
+  }
+
+  /// What a hold does besides keeping work from starting.
+  enum Option {
+    /// The node waits for its turn. It counts as `waiting` even in a batch, and leaves a batch that
+    /// skips it.
+    QUEUE,
+    /// The node is uncordoned while it waits.
+    RELEASE_CORDON,
+    /// A drain in progress stops its clock, and resumes later.
+    SUSPEND_DRAIN
+  }
+
+  /// How a hold affects the node's batch.
+  enum Effect {
+    /// The node can join a batch, which then waits for it.
+    DELAY,
+    /// Batches continue without the node.
+    SKIP,
+    /// As [#SKIP], and the node counts as `blocked`.
+    BLOCK
+  }
+}

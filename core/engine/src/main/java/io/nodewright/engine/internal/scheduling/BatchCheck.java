@@ -1,0 +1,15 @@
+package io.nodewright.engine.internal.scheduling;
+
+import io.nodewright.engine.rollout.BatchState;
+
+/// One condition for admitting further nodes to a compartment. Nodes that are already in a batch
+/// continue.
+@FunctionalInterface
+public interface BatchCheck {
+
+  /// Called before a batch is admitted, and again to explain why nodes wait. The effect of a hold
+  /// is ignored.
+  ///
+  /// @param batch the compartment's state after its last batch was evaluated
+  Admission check(String compartment, BatchState batch);
+}

@@ -1,0 +1,238 @@
+package io.nodewright.engine.internal.scheduling;
+
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.scheduling.Admission.Effect;
+import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.BatchState;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.Compartments;
+import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.rollout.Membership;
+import io.nodewright.engine.rollout.Rollout;
+import io.nodewright.engine.rollout.RolloutNode;
+import io.nodewright.engine.rollout.RolloutStep;
+import io.nodewright.engine.rollout.Strategy;
+import io.nodewright.engine.snapshot.PolicyView;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.StatusLimit;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/// Runs the admission checks and the batch algorithm, and assigns each node its slot.
+public final class Batches {
+  private static final Held QUEUED =
+      new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "waiting for its batch", "");
+  private static final Held ADMITTED =
+      new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "admitted to the current batch", "");
+  private static final NodeAdmission IDLE = new NodeAdmission(false, false, Holds.NONE.and(QUEUED));
+
+  private final ReconcileContext context;
+
+  private final Compartments compartments;
+  private final RolloutStep step;
+  private final BitSet running;
+  private final BitSet admitted;
+  private final List<Holds> checked = new ArrayList<>();
+  private final List<BatchCheck> batchChecks;
+  private final SortedMap<String, Holds> compartmentHolds = new TreeMap<>();
+  private final SortedMap<String, Held> budgetHolds = new TreeMap<>();
+
+  /// @param unrestricted [RolloutNodes#of] for each position in the scope
+  public Batches(Scope scope, Checks checks, IntFunction<RolloutNode> unrestricted) {
+    this.batchChecks = checks.batches();
+    ByName.Builder<RolloutNode> restricted = new ByName.Builder<>(scope.nodes());
+    for (int i = 0; i < scope.nodes().size(); i++) {
+      checked.add(Holds.of(scope.nodes().value(i), checks.nodes()));
+      restricted.add(scope.nodes().name(i), checked.get(i).restrict(unrestricted.apply(i)));
+    }
+    ByName<RolloutNode> nodes = restricted.build();
+    this.context = scope.context();
+
+    List<String> departed = RolloutNodes.departed(context, scope.outside());
+    this.compartments = compartments(context, scope.representatives().size() + departed.size());
+    // Without the policy the compartments are unknown, so their stored state is left alone.
+    this.step =
+        context.heldByPolicy()
+            ? RolloutStep.unchanged(remembered())
+            : Rollout.step(
+                withoutDisplaced(
+                    FailedBatches.restore(remembered(), scope, compartments, nodes), scope, nodes),
+                compartments,
+                nodes,
+                scope.selection(),
+                departed,
+                StatusLimit.MAX_MEMBER_BYTES,
+                context.view().deleting(),
+                (compartment, batch) -> check(compartment, batch).isOpen(),
+                context.now());
+    this.running = nodes.placesOfNames(step.running());
+    this.admitted = nodes.placesOfNames(step.admitted());
+    if (!context.heldByPolicy()) {
+      for (String name : compartments.byName().keySet()) {
+        compartmentHolds.put(
+            name, check(name, step.membership().batches().getOrDefault(name, BatchState.FIRST)));
+      }
+      compartmentHolds.values().removeIf(Holds.NONE::equals);
+    }
+    step.holds().forEach((name, hold) -> budgetHolds.put(name, BudgetMessages.held(hold)));
+  }
+
+  private Holds check(String compartment, BatchState batch) {
+    Holds holds = Holds.NONE;
+    for (BatchCheck each : batchChecks) {
+      holds = holds.and(each.check(compartment, batch));
+    }
+    return holds;
+  }
+
+  /// A queued member that a batch skipped must join a later one, or its result would never count
+  /// towards a failure threshold.
+  private Membership withoutDisplaced(Membership stored, Scope scope, ByName<RolloutNode> nodes) {
+    if (stored.batches().isEmpty() || checked.stream().noneMatch(Holds::skippedInQueue)) {
+      return stored;
+    }
+    ByName<String> homes = compartments.assign(nodes, scope.selection(), new TreeMap<>());
+    SortedMap<String, Instant> kept = new TreeMap<>(stored.pickedAt());
+    for (String name : stored.pickedAt().keySet()) {
+      int i = scope.nodes().place(name);
+      if (i >= 0
+          && stored.batches().containsKey(homes.value(i))
+          && stored.batches().values().stream()
+              .noneMatch(batch -> batch.currentBatchNodes().contains(name))
+          && checked.get(i).skippedInQueue()
+          && RolloutNodes.idle(scope.nodes().value(i))) {
+        kept.remove(name);
+      }
+    }
+    int dropped = stored.pickedAt().size() - kept.size();
+    return dropped == 0
+        ? stored
+        : new Membership(kept, stored.orderOffset() + dropped, stored.order(), stored.batches());
+  }
+
+  /// The results of the node checks for a position in the scope.
+  public Holds holds(int position) {
+    return checked.get(position);
+  }
+
+  /// The positions of the members that may run.
+  public IntStream running() {
+    return running.stream();
+  }
+
+  /// Completes a node's admission. It runs only once its membership has been read back from the
+  /// status.
+  ///
+  /// @param position the node's position in the scope
+  @SuppressWarnings("ReferenceEquality") // most nodes share one slot, which is quick to compare
+  public NodeAdmission slot(int position, NodeContext node) {
+    Holds holds = checked.get(position);
+    if (running.get(position) && node.member()) {
+      // Queued members can share one plan.
+      boolean queued = holds.has(Admission.Option.QUEUE) && !node.unfinishedJob();
+      return new NodeAdmission(!queued, false, holds);
+    }
+    if (admitted.get(position)) {
+      return new NodeAdmission(false, true, holds.and(ADMITTED));
+    }
+    if (compartmentHolds.isEmpty() && budgetHolds.isEmpty()) {
+      return holds == Holds.NONE ? IDLE : new NodeAdmission(false, false, holds.and(QUEUED));
+    }
+    String compartment = step.compartmentOf().value(position);
+    Holds ofBatch = compartmentHolds.getOrDefault(compartment, Holds.NONE);
+    return new NodeAdmission(
+        false,
+        false,
+        holds.withBatchHolds(ofBatch).and(budgetHolds.getOrDefault(compartment, QUEUED)));
+  }
+
+  public Compartments compartments() {
+    return compartments;
+  }
+
+  public RolloutStep step() {
+    return step;
+  }
+
+  /// By position in the scope. A member of a batch stays in that batch's compartment.
+  public static ByName<String> compartmentOfEachNode(Scope scope) {
+    Compartments all = compartments(scope.context(), scope.nodes().size());
+    SortedMap<String, String> inBatches = new TreeMap<>();
+    if (all.byName().size() > 1) {
+      scope
+          .context()
+          .view()
+          .status()
+          .compartments()
+          .forEach(
+              (name, stored) ->
+                  stored.batch().currentBatchNodes().forEach(node -> inBatches.put(node, name)));
+    }
+    return all.assign(scope.nodes(), scope.selection(), inBatches);
+  }
+
+  private static Compartments compartments(ReconcileContext context, int population) {
+    if (context.view().spec().deploymentPolicy().isEmpty()) {
+      return Compartments.flat(context.view().spec().budget(), population);
+    }
+    return context
+        .policy()
+        .map(policy -> new Compartments(policy.defaults(), policy.compartments()))
+        .orElseGet(Batches::oneByOne);
+  }
+
+  /// While its policy is missing a deletion continues node by node; anything else is held
+  /// elsewhere.
+  private static Compartments oneByOne() {
+    return new Compartments(
+        new CompartmentSpec(
+            CompartmentSpec.DEFAULT,
+            LabelSelector.EVERYTHING,
+            new Budget.Count(1),
+            new Strategy.Fixed(1, Strategy.Thresholds.DEFAULTS)),
+        List.of());
+  }
+
+  /// What the status remembers, with the resets that a changed package version asks for.
+  private Membership remembered() {
+    PublishedStatus status = context.view().status();
+    SortedMap<String, BatchState> batches = StopRecord.restored(context.view());
+    status.compartments().forEach((name, compartment) -> batches.put(name, compartment.batch()));
+    batches.values().removeIf(state -> state.equals(BatchState.NONE));
+    Membership memory =
+        new Membership(
+            status.nodePriority(), status.nodeOrderOffset(), status.nodeOrder(), batches);
+    if (!context.anyVersionChanged()) {
+      return memory;
+    }
+    Membership restarted = memory.withOrderRestarted();
+    return resets(context) ? restarted.withBatchesReset() : restarted;
+  }
+
+  /// The setting `resetBatchStateOnCompletion`.
+  static boolean resets(ReconcileContext context) {
+    return switch (context.view().spec().resetOnCompletion()) {
+      case YES -> true;
+      case NO -> false;
+      case BY_POLICY -> context.policy().map(PolicyView::resetOnCompletion).orElse(true);
+    };
+  }
+
+  /// What to store. Batches start over once every node has settled, so that a held edit begins with
+  /// the first batch. The last batch is evaluated before that.
+  public Membership membership(boolean everyNodeSettled) {
+    boolean over = everyNodeSettled && step.membership().pickedAt().isEmpty();
+    return over && resets(context) ? step.membership().withBatchesReset() : step.membership();
+  }
+}

@@ -1,0 +1,14 @@
+package io.nodewright.engine.internal.scheduling;
+
+import io.nodewright.engine.internal.facts.Scope;
+import java.util.List;
+
+/// The checks of one reconcile, each list in order of precedence.
+public record Checks(List<AdmissionCheck> nodes, List<BatchCheck> batches) {
+
+  /// Creates the checks for a reconcile.
+  @FunctionalInterface
+  public interface Factory {
+    Checks of(Scope scope);
+  }
+}

@@ -1,0 +1,94 @@
+package io.nodewright.engine.internal.scheduling;
+
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.BatchState;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.Compartments;
+import io.nodewright.engine.rollout.Membership;
+import io.nodewright.engine.rollout.RolloutNode;
+import io.nodewright.engine.rollout.RolloutNode.Outcome;
+import io.nodewright.engine.rollout.Strategy;
+import io.nodewright.engine.status.Status;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Rebuilds batch state from the Nodes after the status was lost, so that failures still count
+/// towards a `failureThreshold`. Batch sizes start over.
+final class FailedBatches {
+
+  private final Scope scope;
+  private final ByName<RolloutNode> nodes;
+
+  private FailedBatches(Scope scope, ByName<RolloutNode> nodes) {
+    this.scope = scope;
+    this.nodes = nodes;
+  }
+
+  /// `stored`, with the batches of each compartment that has a failed node.
+  static Membership restore(
+      Membership stored, Scope scope, Compartments compartments, ByName<RolloutNode> nodes) {
+    if (!scope.context().view().status().compartments().isEmpty()) {
+      return stored;
+    }
+    FailedBatches failed = new FailedBatches(scope, nodes);
+    SortedMap<String, Instant> members = new TreeMap<>(stored.pickedAt());
+    SortedMap<String, BatchState> states = new TreeMap<>(stored.batches());
+    ByName<String> homes = compartments.assign(nodes, scope.selection(), new TreeMap<>());
+    for (CompartmentSpec spec : compartments.byName().values()) {
+      List<Integer> started =
+          IntStream.range(0, nodes.size())
+              .filter(i -> homes.value(i).equals(spec.name()) && failed.started(i))
+              .boxed()
+              .toList();
+      if (spec.hasBatches()
+          && started.stream().anyMatch(i -> failed.outcome(i) == Outcome.ERRORING)) {
+        states.putIfAbsent(
+            spec.name(), failed.state(started, Strategy.Thresholds.of(spec.strategy())));
+        started.stream()
+            .filter(i -> failed.outcome(i) != Outcome.COMPLETE)
+            .forEach(i -> members.putIfAbsent(nodes.name(i), failed.batch(i)));
+      }
+    }
+    return new Membership(members, stored.orderOffset(), stored.order(), states);
+  }
+
+  /// The latest batch is evaluated again, on top of the failed batches just before it.
+  private BatchState state(List<Integer> started, Strategy.Thresholds limits) {
+    List<List<Integer>> batches =
+        List.copyOf(
+            started.stream()
+                .collect(Collectors.groupingBy(this::batch, TreeMap::new, Collectors.toList()))
+                .values());
+    int failures = 0;
+    for (List<Integer> batch : batches.subList(0, batches.size() - 1)) {
+      long complete = batch.stream().filter(i -> outcome(i) == Outcome.COMPLETE).count();
+      failures = complete * 100 / batch.size() < limits.batchThreshold() ? failures + 1 : 0;
+    }
+    SortedSet<String> current = new TreeSet<>(batches.getLast().stream().map(nodes::name).toList());
+    return new BatchState(batches.size(), failures, 0, 0, 0, false, false, current);
+  }
+
+  private boolean started(int position) {
+    NodeContext node = scope.nodes().value(position);
+    return !batch(position).equals(Instant.EPOCH)
+        && (outcome(position) == Outcome.COMPLETE
+            || outcome(position) == Outcome.ERRORING
+            || node.record().statusText().equals(Status.IN_PROGRESS.word()));
+  }
+
+  private Instant batch(int position) {
+    return scope.nodes().value(position).rollout().batch();
+  }
+
+  private Outcome outcome(int position) {
+    return nodes.value(position).outcome();
+  }
+}

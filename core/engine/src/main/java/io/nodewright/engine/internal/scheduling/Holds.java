@@ -1,0 +1,108 @@
+package io.nodewright.engine.internal.scheduling;
+
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.scheduling.Admission.Effect;
+import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.rollout.RolloutNode;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Everything that holds one node, in order of precedence. Batches, the node's status, conditions
+/// and the wait reason all derive from this value.
+///
+/// @param until the earliest expiry of any check, open or held
+public record Holds(List<Held> all, Instant until) {
+  static final Holds NONE = new Holds(List.of(), Instant.MAX);
+
+  /// Runs the checks.
+  @SuppressWarnings("ReferenceEquality") // a shortcut for the usual result
+  public static Holds of(NodeContext node, List<AdmissionCheck> checks) {
+    Holds holds = NONE;
+    for (AdmissionCheck check : checks) {
+      Admission result = check.check(node);
+      holds = result == Admission.OPEN ? holds : holds.and(result);
+    }
+    return holds;
+  }
+
+  public Holds and(Admission result) {
+    boolean earlier = result.until().isBefore(until);
+    if (result instanceof Held held) {
+      List<Held> more = new ArrayList<>(all.size() + 1);
+      more.addAll(all);
+      more.add(held);
+      return new Holds(more, earlier ? held.until() : until);
+    }
+    return earlier ? new Holds(all, result.until()) : this;
+  }
+
+  /// Adds the holds of the node's compartment. They precede a place in a queue, whose remedy would
+  /// not help while they last.
+  Holds withBatchHolds(Holds batch) {
+    List<Held> merged = new ArrayList<>(all);
+    merged.addAll(
+        (int) all.stream().takeWhile(held -> !held.has(Admission.Option.QUEUE)).count(),
+        batch.all());
+    return new Holds(merged, batch.until().isBefore(until) ? batch.until() : until);
+  }
+
+  public boolean isOpen() {
+    return all.isEmpty();
+  }
+
+  public boolean has(Reason reason) {
+    return any(held -> held.reason() == reason);
+  }
+
+  public boolean has(Effect effect) {
+    return any(held -> held.effect() == effect);
+  }
+
+  public boolean has(Admission.Option option) {
+    return any(held -> held.has(option));
+  }
+
+  /// Whether batches pass over the node while it is queued.
+  boolean skippedInQueue() {
+    return any(held -> held.has(Admission.Option.QUEUE) && held.effect() == Effect.SKIP);
+  }
+
+  private boolean any(Predicate<Held> test) {
+    for (Held held : all) {
+      if (test.test(held)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// The wait reason for the first hold.
+  public Optional<Verdict> waitReason(NodeContext node) {
+    if (isOpen()) {
+      return Optional.empty();
+    }
+    Held held = all.getFirst();
+    String cause = held.cause() + (node.record().cordons() ? "; the node stays cordoned" : "");
+    return Optional.of(
+        new Verdict(node.name(), "", held.reason(), cause, held.since(), held.remedy()));
+  }
+
+  /// Applies the holds' effects to the node as the batch algorithm sees it.
+  public RolloutNode restrict(RolloutNode node) {
+    if (isOpen() || !any(held -> held.effect() != Effect.DELAY)) {
+      return node;
+    }
+    boolean blocked = has(Effect.BLOCK) && node.outcome() == RolloutNode.Outcome.NONE;
+    return new RolloutNode(
+        node.labels(),
+        blocked ? RolloutNode.Outcome.BLOCKED : node.outcome(),
+        false,
+        node.work(),
+        node.disruption());
+  }
+}

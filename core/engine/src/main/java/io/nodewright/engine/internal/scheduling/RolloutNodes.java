@@ -1,0 +1,97 @@
+package io.nodewright.engine.internal.scheduling;
+
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeHealth;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.rollout.Disruption;
+import io.nodewright.engine.rollout.RolloutNode;
+import io.nodewright.engine.rollout.RolloutNode.Outcome;
+import io.nodewright.engine.rollout.RolloutNode.Work;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.List;
+
+/// Describes nodes to the batch algorithm.
+public final class RolloutNodes {
+
+  private RolloutNodes() {}
+
+  /// The node before [Holds#restrict] applies its holds.
+  public static RolloutNode of(NodeContext node) {
+    return new RolloutNode(node.node().labels(), outcome(node), true, work(node), disruption(node));
+  }
+
+  /// Whether the node has no cordon, Job or outcome from this NodeWright.
+  public static boolean idle(NodeContext node) {
+    return !node.record().cordons() && !node.unfinishedJob() && outcome(node) == Outcome.NONE;
+  }
+
+  /// What counts against the budget. The ignore label is how users give up a node's slot.
+  private static Disruption disruption(NodeContext node) {
+    return node.ignored()
+        ? Disruption.NONE
+        : new Disruption(cordon(node), work(node) == Work.JOB || awaitsResult(node));
+  }
+
+  private static Disruption.Cordon cordon(NodeContext node) {
+    if (node.record().cordons()) {
+      return Disruption.Cordon.HELD;
+    }
+    if (!node.member() || !node.drain().needed()) {
+      return Disruption.Cordon.NONE;
+    }
+    return node.busy() ? Disruption.Cordon.PENDING : Disruption.Cordon.WANTED;
+  }
+
+  /// Nodes that left the selector and still have the NodeWright's cordon or an unfinished Job.
+  static List<String> departed(ReconcileContext context, List<NodeView> outside) {
+    return outside.stream()
+        .filter(view -> !view.ignored() && view.record(context.name()).touched())
+        .map(view -> new NodeContext(context, view))
+        .filter(node -> node.record().cordons() || work(node) == Work.JOB)
+        .map(NodeContext::name)
+        .toList();
+  }
+
+  private static Outcome outcome(NodeContext node) {
+    if (node.stagesEnded()) {
+      NodeHealth health = node.health();
+      if (health.timedOut() && !node.ignored()) {
+        return Outcome.ERRORING;
+      }
+      return health.holdsBatch() ? Outcome.NONE : Outcome.COMPLETE;
+    }
+
+    boolean failed = FailedStages.timeOut(node, node.entries()) || node.drain().timedOut();
+    // What failed on a node that starts over after a reboot is forgotten: it needs its place.
+    if (failed && !node.reboot().due() && !node.ignored()) {
+      return Outcome.ERRORING;
+    }
+    return Outcome.NONE;
+  }
+
+  /// Whether the node is free again, though the deletion may continue elsewhere for long.
+  public static boolean leftAlone(NodeContext node) {
+    return node.deletionFinished() && !node.context().suspended();
+  }
+
+  private static Work work(NodeContext node) {
+    if (!node.unfinishedJob()) {
+      return Work.NONE;
+    }
+    for (JobFacts job : node.ownJobs()) {
+      if (job.unfinished() && !(job.phase() instanceof JobPhase.Lost)) {
+        return Work.JOB;
+      }
+    }
+    return Work.STRAY_POD;
+  }
+
+  /// An unhealthy node keeps its slot while it waits for its fix, so that the fix goes there first.
+  private static boolean awaitsResult(NodeContext node) {
+    NodeHealth health = node.health();
+    return health.unhealthy() || (health.holdsBatch() && node.stagesEnded());
+  }
+}

@@ -1,0 +1,79 @@
+package io.nodewright.engine.internal.scheduling;
+
+import io.nodewright.engine.gate.TaintStep;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.scheduling.Admission.Effect;
+import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict.Reason;
+
+/// Back-pressure: limits how many idle nodes one reconcile writes to. Nodes in progress are exempt.
+///
+/// This is not an [AdmissionCheck], because it counts plans: a node that has nothing to write must
+/// not use up the limit, or stuck nodes would starve the rest.
+public final class StartLimit {
+
+  private static final Held THROTTLED =
+      new Held(
+          Effect.DELAY,
+          Reason.THROTTLED,
+          "waiting for the API server and the Job controller to catch up with the nodes in progress",
+          "");
+
+  private int starts;
+
+  /// Counted separately, so that marking thousands of nodes as waiting does not delay a batch.
+  private int statusUpdates;
+
+  private boolean reached;
+
+  public StartLimit(int limit) {
+    starts = limit;
+    statusUpdates = limit;
+  }
+
+  /// The slot to plan the node with.
+  public NodeAdmission apply(NodeContext node, NodeAdmission slot) {
+    if ((slot.running() ? starts : statusUpdates) > 0 || !limited(node, slot)) {
+      return slot;
+    }
+    reached = true;
+    return new NodeAdmission(
+        false,
+        slot.admittedNow(),
+        slot.running() ? slot.holds().and(THROTTLED) : slot.holds(),
+        true);
+  }
+
+  /// Counts a node whose plan has actions.
+  public void count(NodeContext node, NodeAdmission slot) {
+    if (limited(node, slot)) {
+      if (slot.running()) {
+        starts--;
+      } else {
+        statusUpdates--;
+      }
+    }
+  }
+
+  /// Whether any node was throttled.
+  public boolean reached() {
+    return reached;
+  }
+
+  private static boolean limited(NodeContext node, NodeAdmission slot) {
+    if ((node.complete() && node.record().managed().present())
+        || node.record().cordons()
+        || node.unfinishedJob()
+        || !(node.taintStep() instanceof TaintStep.Leave)) {
+      return false;
+    }
+    String status = node.record().statusText();
+    boolean idle =
+        slot.running()
+            ? !status.equals(Status.IN_PROGRESS.word()) && !status.equals(Status.ERRORING.word())
+            : status.equals(NodeRecord.ABSENT) || status.equals(Status.COMPLETE.word());
+    return idle && !node.busy();
+  }
+}

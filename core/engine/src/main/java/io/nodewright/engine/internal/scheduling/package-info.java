@@ -1,0 +1,5 @@
+/// Decides which nodes may start work, by running the checks and the batch algorithm.
+@NullMarked
+package io.nodewright.engine.internal.scheduling;
+
+import org.jspecify.annotations.NullMarked;
