@@ -23,13 +23,6 @@ package_key() {
 KEY="$(package_key)"
 STATE="/var/lib/nodewright-samples/file-tree/$KEY"
 
-# config_file NAME: the path of a key of the configMap.
-config_file() {
-  local file="${SKYHOOK_DIR:?SKYHOOK_DIR is not set}/configmaps/$1"
-  [[ -f "$file" ]] || die "config key '$1' is missing from the configMap"
-  printf '%s' "$file"
-}
-
 listed() { [[ -f "$STATE/$1" ]] && grep -qxF -- "$2" "$STATE/$1"; }
 
 # remember LIST PATH: notes a path once, before it is made.
