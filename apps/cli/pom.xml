@@ -13,7 +13,7 @@
 
   <properties>
     <cli.commit>unknown</cli.commit>
-    <!-- Of the commit, so that equal sources give equal bytes. -->
+    <!-- The build script sets the commit date here, so that builds are reproducible. -->
     <cli.date>${project.build.outputTimestamp}</cli.date>
     <test.forks>3</test.forks>
   </properties>
@@ -30,7 +30,7 @@
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-httpclient-jdk</artifactId>
-      <!-- The sandbox's transport. -->
+      <!-- The HTTP client that the sandbox uses. -->
       <scope>test</scope>
     </dependency>
     <dependency>

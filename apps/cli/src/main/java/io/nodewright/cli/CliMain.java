@@ -13,10 +13,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// The program `kubectl-nodewright`.
+/// The entry point of `kubectl-nodewright`.
 public final class CliMain {
 
-  /// The name of the executable, as the launcher was called.
+  /// The system property in which the launcher passes the name that it was invoked under.
   private static final String NAME = "nodewright.program";
 
   private static final String PLUGIN = "kubectl-nodewright";
@@ -26,9 +26,9 @@ public final class CliMain {
 
   private CliMain() {}
 
-  /// Runs one command and ends with its exit code.
+  /// Runs one command and exits with its exit code.
   public static void main(String[] arguments) {
-    // A library would say on stderr that nobody listens to its log.
+    // Suppresses SLF4J's warning on stderr that no logging provider was found.
     System.setProperty("slf4j.internal.verbosity", "ERROR");
     Console console =
         new Console(
@@ -53,10 +53,10 @@ public final class CliMain {
       code = new Run(session, shown(called)).exitCode(words);
       console.flush();
     }
-    System.exit(code); // a watch that still runs does not keep us
+    System.exit(code); // do not wait for background threads, such as watches
   }
 
-  /// The name of the program in help.
+  /// The program name to show in help.
   private static String shown(String called) {
     return called.equals(PLUGIN) || called.equals(LEGACY) ? "kubectl nodewright" : called;
   }

@@ -11,8 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Runs several command lines in one process, so that one start cache holds what all of them load.
-/// The making of an archive calls it; a line ends with `;`.
+/// The training run for the AOT cache, started by `tools/dist.sh`. Runs several command lines in
+/// one process, so that the cache contains the classes that any of them loads. A `;` argument
+/// separates the command lines.
 public final class StartTraining {
 
   private static final String END = ";";
@@ -20,7 +21,7 @@ public final class StartTraining {
 
   private StartTraining() {}
 
-  /// Runs the command lines, some times over, and throws away what they print.
+  /// Runs each command line twice and discards its stdout.
   public static void main(String[] arguments) {
     System.setProperty("slf4j.internal.verbosity", "ERROR");
     List<List<String>> lines = new ArrayList<>(List.of(new ArrayList<>()));
@@ -41,7 +42,7 @@ public final class StartTraining {
     Console silent = new Console(silence(), System.err, new BufferedReader(Reader.nullReader()));
     try (Session session = new Session(silent, System.getenv())) {
       int code = new Run(session, "kubectl nodewright").exitCode(line);
-      if (code != 0) { // the cache holds less then, and that is all
+      if (code != 0) { // Not fatal: the AOT cache only covers fewer classes.
         System.err.println("training: " + line + " ends with " + code);
       }
     }

@@ -1,4 +1,4 @@
-/// kubectl nodewright: the process, its streams and its exit codes.
+/// The entry points of the `kubectl nodewright` plugin.
 @NullMarked
 package io.nodewright.cli;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/// The commands for people who write packages. None needs a cluster.
+/// The package authoring commands, none of which needs a cluster.
 class AuthoringTest {
 
   @TempDir Path folder;
@@ -45,7 +45,7 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName("init without a terminal takes what is proposed; the result validates")
+  @DisplayName("init uses the defaults without a terminal, and the result is valid")
   void initAndValidate() {
     Path demo = begun();
     assertTrue(Files.isExecutable(demo.resolve("skyhook_dir/apply.sh")));
@@ -54,7 +54,7 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName("init --dry-run names the files and writes none")
+  @DisplayName("init --dry-run lists the files without writing them")
   void initDryRun() {
     Path demo = folder.resolve("demo");
     Transcript ran = run("package", "init", "demo", "--directory", demo.toString(), "--dry-run");
@@ -64,7 +64,7 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName("init names what is wrong with a name, a stage, an interrupt, a folder")
+  @DisplayName("init rejects an invalid name, stage or interrupt, and an existing directory")
   void initWrong() {
     assertEquals(
         "Error: invalid stage \"aply\": expected one of apply, config, upgrade, post-interrupt,"
@@ -83,7 +83,7 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName("validate: exit 1 with an error, 0 with a warning, 1 with a warning under --strict")
+  @DisplayName("validate exits 1 on errors, and on warnings only with --strict")
   void validateExitCodes() throws IOException {
     Path demo = begun();
     Files.writeString(demo.resolve("skyhook_dir/left.sh"), "#!/bin/sh\ntrue\n");
@@ -110,7 +110,7 @@ class AuthoringTest {
 
   @Test
   @DisplayName(
-      "build says why a registry is not reached, and builds nothing that a node would refuse")
+      "build reports an unreachable registry, warns about a wrong tag and rejects an invalid package")
   void buildWrong() throws IOException {
     Path demo = begun();
     String at = RefusingPort.ADDRESS;
@@ -141,7 +141,7 @@ class AuthoringTest {
 
   @Test
   @DisplayName(
-      "run names a change of a key that there is not, and an upgrade from the same version")
+      "run rejects --change for an unknown key, and an upgrade from the same version")
   void runWrong() {
     Path demo = begun();
     assertEquals(
@@ -155,7 +155,7 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName("validate of a folder that is none")
+  @DisplayName("validate fails for a missing directory")
   void validateNothing() {
     Transcript ran = run("package", "validate", folder.resolve("no").toString());
     assertEquals(1, ran.code());
@@ -165,7 +165,7 @@ class AuthoringTest {
 
   @Test
   @DisplayName(
-      "build and push: what the registry has is what was built; a second push sends nothing")
+      "push uploads the built image unchanged, and a second push uploads no blobs")
   void buildAndPush() throws IOException {
     Path demo = begun();
     Path image = folder.resolve("image");
@@ -202,7 +202,7 @@ class AuthoringTest {
 
   @Test
   @DisplayName(
-      "build on a base that a registry has: the image that the same base as a folder gives")
+      "build produces the same image whether the base comes from a registry or a directory")
   void buildOnStoredBase() throws IOException {
     Path demo = begun();
     Path base = folder.resolve("base");
@@ -225,14 +225,14 @@ class AuthoringTest {
     }
   }
 
-  /// What `docker login` leaves behind.
+  /// Writes a Docker config as `docker login` would, and returns the environment that selects it.
   private Map<String, String> loggedIn(StandInRegistry registry) throws IOException {
     Path docker = Files.createDirectories(folder.resolve("docker"));
     Files.writeString(docker.resolve("config.json"), registry.credentials());
     return Map.of("DOCKER_CONFIG", docker.toString());
   }
 
-  /// A layout with what a node takes a package out with, and nothing else.
+  /// Writes a minimal base image with only the programs needed to copy a package to a node.
   private void writeBase(Path layout) throws IOException {
     Path root = folder.resolve("base-root");
     Files.createDirectories(root.resolve("bin"));
@@ -261,7 +261,7 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName("build without a base, with a base that has no shell, onto something that is there")
+  @DisplayName("build rejects a missing or invalid base, an existing output path and a malformed tag")
   void buildRefused() throws IOException {
     Path demo = begun();
     Path image = Files.createDirectories(folder.resolve("image"));
@@ -312,7 +312,7 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName("diff of two versions")
+  @DisplayName("diff lists the differences between two versions")
   void diff() throws IOException {
     Path demo = begun();
     Path newer = folder.resolve("newer");
@@ -333,7 +333,7 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName("init on a terminal asks for what no flag says; an empty line takes the proposal")
+  @DisplayName("init prompts on a terminal for options that are not set, and an empty answer takes the default")
   void initAsks() {
     ByteArrayOutputStream asked = new ByteArrayOutputStream();
     Console console =
@@ -356,7 +356,7 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName("completion offers the commands, and leaves folders to the shell")
+  @DisplayName("completion offers the subcommands and leaves paths to the shell")
   void completion() {
     String commands = run("__complete", "package", "").out();
     for (String each : List.of("init", "validate", "run", "build", "push", "diff", "status")) {

@@ -23,12 +23,14 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/// Ready means that the hosts run the spec, after any sequence of changes.
+/// Checks that after any sequence of changes, a Ready NodeWright means that the hosts match its
+/// spec.
 ///
 /// `-Dsequence.seeds=3,10-20` selects other seeds, and `-Dsequence.parallel` how many run at once.
 @Tag("sandbox")
 class ChangeSequenceTest {
-  /// A downgrade after a failed upgrade, and a lost status while config interrupts are owed.
+  /// These cover a downgrade after a failed upgrade, and a lost status while config interrupts are
+  /// pending.
   private static final String DEFAULT_SEEDS = "2,12";
 
   private final List<Sequence> sequences =

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Client keys in the forms that tools write, against a real API server that knows the certificate
-/// (contract 07 §3).
+/// Authenticates to a real API server with client keys in the formats that common tools write.
 @Tag("sandbox")
 @ExtendWith(RealCluster.Shared.class)
 class ClientKeysTest {
@@ -41,11 +40,11 @@ class ClientKeysTest {
   }
 
   static Stream<String> forms() {
-    return Stream.of("as openssl ecparam writes it", "after its curve", "in PKCS#8", "in a file");
+    return Stream.of("as openssl ecparam writes it", "after its curve parameters", "in PKCS#8", "in a file");
   }
 
   @ParameterizedTest(name = "an EC key {0}")
-  @DisplayName("an EC key is read in each form that kubectl reads")
+  @DisplayName("an EC key is accepted in every format that kubectl accepts")
   @MethodSource("forms")
   void reads(String form) throws IOException {
     cluster.clean();
@@ -54,7 +53,7 @@ class ClientKeysTest {
     String key = decoded(line.substring(DATA.length()));
     String now =
         switch (form) {
-          case "after its curve" ->
+          case "after its curve parameters" ->
               DATA
                   + encoded(
                       "-----BEGIN EC PARAMETERS-----\n"
@@ -66,7 +65,7 @@ class ClientKeysTest {
               "client-key: " + Files.writeString(folder.resolve("client.key"), pkcs8(key));
           default -> line;
         };
-    assertTrue(key.startsWith("-----BEGIN EC PRIVATE KEY-----"), "what the sandbox writes");
+    assertTrue(key.startsWith("-----BEGIN EC PRIVATE KEY-----"), "unexpected sandbox kubeconfig");
 
     Transcript ran = ranWith(kubeconfig.replace(line, now));
 
@@ -75,14 +74,14 @@ class ClientKeysTest {
   }
 
   @Test
-  @DisplayName("a credential plugin may give a certificate and its key instead of a token")
+  @DisplayName("a credential plugin may return a certificate and key instead of a token")
   void ofPlugin() throws IOException {
     cluster.clean();
     String kubeconfig = Files.readString(Path.of(cluster.environment().get("KUBECONFIG")));
     Matcher user =
         Pattern.compile("client-certificate-data: (\\S+)\\s+client-key-data: (\\S+)")
             .matcher(kubeconfig);
-    assertTrue(user.find(), "what the sandbox writes");
+    assertTrue(user.find(), "unexpected sandbox kubeconfig");
     Path plugin =
         Files.writeString(
             folder.resolve("plugin"),
@@ -107,7 +106,7 @@ class ClientKeysTest {
   }
 
   @Test
-  @DisplayName("a key that cannot be used is one line")
+  @DisplayName("an unusable key produces a one-line error")
   void refuses() throws IOException {
     String kubeconfig = Files.readString(Path.of(cluster.environment().get("KUBECONFIG")));
 
@@ -135,7 +134,7 @@ class ClientKeysTest {
         .orElseThrow();
   }
 
-  /// As `openssl pkcs8 -topk8 -nocrypt` writes it.
+  /// Converts a key as `openssl pkcs8 -topk8 -nocrypt` does.
   private static String pkcs8(String key) throws IOException {
     try (PEMParser pem = new PEMParser(new StringReader(key))) {
       byte[] form = ((PEMKeyPair) pem.readObject()).getPrivateKeyInfo().getEncoded();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Commands against a real API server: the transcripts of contract 07 §17.
+/// The output and effects of commands against a real API server.
 @Tag("sandbox")
 @ExtendWith(RealCluster.Shared.class)
 class CommandsOnServerTest {
@@ -36,7 +36,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("the verbs set and remove one annotation, and the generation stays")
+  @DisplayName("pause, resume, disable and enable change one annotation and not the generation")
   void verbs() {
     long generation = cluster.tune().getMetadata().getGeneration();
     Transcript paused = cluster.run("pause", TUNE, "-y");
@@ -61,7 +61,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("a question takes y and yes alone; declined is exit 0, no answer is CE9 and exit 1")
+  @DisplayName("a prompt accepts only y or yes; declining exits 0, and a closed stdin exits 1")
   void questions() {
     String preview =
         """
@@ -82,7 +82,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("tables, in both orders of flags and whatever -n says")
+  @DisplayName("tables are printed regardless of flag position and namespace")
   void tables() {
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE, "status_" + TUNE, "in_progress"));
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, "{}", "runtimeRequiredCordon", "true"));
@@ -119,7 +119,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("JSON and YAML parse with warnings present; an empty table is one line on stderr")
+  @DisplayName("JSON and YAML stay valid despite warnings, and an empty table is reported on stderr")
   void documents() {
     assertEquals("[]\n", cluster.run("node", "status", "-o", "json").out());
     assertEquals("No resources found.\n", cluster.run("node", "status").err());
@@ -141,7 +141,7 @@ class CommandsOnServerTest {
 
   @Test
   @DisplayName(
-      "update-state replaces one entry, adds only with a scope, keeps what it does not know")
+      "update-state replaces one entry, keeps unknown fields, and needs --node or --selector to add")
   void updateState() {
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE));
     cluster.node("gpu3", Map.of());
@@ -199,7 +199,7 @@ class CommandsOnServerTest {
 
   @Test
   @DisplayName(
-      "ignore writes exactly true; a pattern without a node stops all; --dry-run writes nothing")
+      "ignore sets the label to true, an unmatched pattern aborts it, and --dry-run writes nothing")
   void ignore() {
     cluster.node("worker-1", Map.of());
     cluster.node("worker-10", Map.of("nodeState_" + TUNE, STATE));
@@ -230,7 +230,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("rerun --stage takes four stages; without it the entry goes")
+  @DisplayName("rerun --stage moves the entry back to that stage, and rerun without it removes the entry")
   void rerun() {
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE));
     String[] rerun = {"package", "rerun", "grub", "--nodewright", TUNE, "--node", "gpu2", "-y"};
@@ -249,7 +249,7 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("--skyhook is an alias with CD1; another value beside it fails")
+  @DisplayName("--skyhook is a deprecated alias and must not contradict --nodewright")
   void legacyFlag() {
     Transcript ran = cluster.run("node", "list", "--skyhook", TUNE);
     assertEquals(0, ran.code());

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a shell is offered (contract 07 §16).
 class CompletionTest {
 
   private static final Map<String, String> NOWHERE = Map.of("HOME", "/nonexistent");
@@ -25,7 +24,7 @@ class CompletionTest {
   private static final String TWO = "{\"items\":[%s,%s]}";
 
   @Test
-  @DisplayName("commands and values are known without a cluster; other shells are refused")
+  @DisplayName("commands and flag values complete without a cluster, and unknown shells are rejected")
   void withoutCluster() {
     assertEquals("package\npause\n:4\n", offered(NOWHERE, "pa"));
     assertEquals("list\n:4\n", offered(NOWHERE, "node", "l"));
@@ -44,7 +43,7 @@ class CompletionTest {
   }
 
   @Test
-  @DisplayName("names of NodeWrights, nodes and packages are those of the cluster")
+  @DisplayName("NodeWright, node and package names are completed from the cluster")
   void liveNames() {
     try (StandInCluster cluster = aCluster()) {
       Map<String, String> here = cluster.environment();
@@ -69,7 +68,7 @@ class CompletionTest {
   }
 
   @Test
-  @DisplayName("a slow cluster is waited for, one that does not answer for two seconds is not")
+  @DisplayName("completion waits for a slow cluster but gives up on an unresponsive one")
   void slowCluster() {
     try (StandInCluster cluster = aCluster()) {
       cluster.answersAfter(
@@ -86,7 +85,7 @@ class CompletionTest {
   }
 
   @Test
-  @DisplayName("the script for bash loads, and offers what the program says")
+  @DisplayName("the bash script loads and offers the plugin's candidates")
   void bash(@TempDir Path folder) throws IOException, InterruptedException {
     Path program = folder.resolve("kubectl-nodewright");
     Files.writeString(

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What a user of a kubeconfig is sent with (contract 07 §3), by the headers that arrive.
+/// Checks the authentication and impersonation headers that each kind of kubeconfig user produces.
 class CredentialsTest {
 
   private final StandInCluster cluster = new StandInCluster("nodewright.nvidia.com");
@@ -38,13 +38,13 @@ class CredentialsTest {
 
   static Stream<Arguments> users() {
     return Stream.of(
-        arguments("a token file beside the kubeconfig", "\"tokenFile\":\"token\"", "written"),
+        arguments("a relative token file is resolved against the kubeconfig", "\"tokenFile\":\"token\"", "written"),
         arguments(
-            "a token file is stronger than a token",
+            "a token file takes precedence over a token",
             "\"token\":\"t\",\"tokenFile\":\"token\"",
             "written"),
         arguments(
-            "a token stands in for a file that is not there",
+            "the token is used if the token file is missing",
             "\"token\":\"t\",\"tokenFile\":\"none\"",
             "t"));
   }
@@ -60,7 +60,7 @@ class CredentialsTest {
   }
 
   @Test
-  @DisplayName("a token file that cannot be read is one line, and nothing is asked")
+  @DisplayName("an unreadable token file produces a one-line error before any request")
   void noTokenFile() throws IOException {
     String named = "user \"u\": token file \"" + folder.resolve("token") + "\" cannot be read: ";
     Transcript ran = ranAs("\"tokenFile\":\"token\"");
@@ -72,7 +72,7 @@ class CredentialsTest {
   }
 
   @Test
-  @DisplayName("who is impersonated is sent with the UID")
+  @DisplayName("impersonation sends the user, UID and groups")
   void impersonated() throws IOException {
     Transcript ran =
         ranAs("\"token\":\"t\",\"as\":\"ann\",\"as-uid\":\"1-2\",\"as-groups\":[\"ops\"]");
@@ -83,7 +83,7 @@ class CredentialsTest {
   }
 
   @Test
-  @DisplayName("a credential plugin is told what is wanted, and may warn on stderr")
+  @DisplayName("a credential plugin receives its request, arguments and environment, and may write to stderr")
   void plugin() throws IOException {
     script(
         """
@@ -98,7 +98,7 @@ class CredentialsTest {
   }
 
   @Test
-  @DisplayName("a credential plugin that fails or is not there is one line, and nothing is asked")
+  @DisplayName("a failing or missing credential plugin produces a one-line error before any request")
   void noPlugin() throws IOException {
     String named = "Error: user \"u\": credential plugin \"./plugin\" ";
     String hint = ",\"installHint\":\"get it from\\nexample.org\\n\"";
@@ -120,7 +120,7 @@ class CredentialsTest {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
-  /// A user whose credentials the program beside the kubeconfig gives.
+  /// The JSON of a kubeconfig user whose credential plugin is `./plugin`.
   private static String exec(String more) {
     return "\"exec\":{\"apiVersion\":\"client.authentication.k8s.io/v1\",\"command\":\"./plugin\""
         + more

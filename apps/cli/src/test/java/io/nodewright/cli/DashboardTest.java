@@ -186,7 +186,7 @@ class DashboardTest {
         requests.stream()
             .filter(line -> !line.matches(".*\"verb\":\"(get|list|watch)\".*"))
             .toList());
-    // One by the dashboard and one by explain.
+    // Nodes are listed once by the dashboard and once by explain.
     assertEquals(
         2, requests.stream().filter(line -> line.contains("/api/v1/nodes?limit=")).count());
   }
@@ -202,7 +202,8 @@ class DashboardTest {
       apply("viewer.yaml");
       browser.awaitText(KERNEL_TUNE, "3 of 5 complete");
       browser.awaitText("#attention", "DrainBlocked");
-      // A click could miss, because the banner shrinks as each watch reconnects.
+      // Open the URL directly. A click could miss, because the banner shrinks as each watch
+      // reconnects.
       browser.open(restricted.url() + "?node=node-0");
       browser.awaitText("#activity", "Cannot read the log");
       browser.awaitText("#events", "forbidden");
@@ -250,7 +251,8 @@ class DashboardTest {
     cluster.client().nodes().withName(name).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
   }
 
-  /// The response from its status code on. HTTP clients do not let callers set `Host`.
+  /// Returns the raw response, starting at the status code. Uses a socket because HTTP clients do
+  /// not let callers set `Host`.
   private String request(String line, String host) throws IOException {
     URI url = URI.create(dashboard.url());
     try (Socket socket = new Socket(url.getHost(), url.getPort())) {

@@ -9,8 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Preflight, namespace discovery, versions and gates (contract 07 §4 to §6), by the calls they
-/// make.
+/// The API group check, operator discovery and operator version checks, against a fake API server.
 class DiscoveryTest {
 
   private static final String OURS = "nodewright.nvidia.com";
@@ -19,7 +18,7 @@ class DiscoveryTest {
   private static final String DEPLOYMENTS = "GET /apis/apps/v1/namespaces/%s/deployments";
 
   @Test
-  @DisplayName("a cluster that serves only the legacy group: CE1, exit 1, no other call")
+  @DisplayName("commands fail after one request if the cluster serves only the Skyhook API group")
   void legacyOnly() {
     try (StandInCluster cluster = new StandInCluster(LEGACY)) {
       for (List<String> words :
@@ -42,7 +41,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("a cluster that serves neither group: CE2")
+  @DisplayName("commands fail if the cluster serves neither API group")
   void neither() {
     try (StandInCluster cluster = new StandInCluster("apps")) {
       Transcript ran = cluster.run("node", "status");
@@ -55,7 +54,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("version needs no preflight, and an operator that is not there is exit 0")
+  @DisplayName("version skips the API group check and exits 0 without an operator")
   void versionWithoutOperator() {
     try (StandInCluster cluster = new StandInCluster(LEGACY)) {
       cluster.answers(DEPLOYMENTS.formatted("elsewhere"), "{\"items\":[]}");
@@ -72,7 +71,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("--client-only, --version, help and completion call nobody")
+  @DisplayName("--client-only, --version, help and completion send no requests")
   void noCalls() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       for (List<String> words :
@@ -90,7 +89,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("without any kubeconfig version says so in one line, exit 1")
+  @DisplayName("version fails with a one-line error if there is no kubeconfig")
   void noKubeconfig() {
     Transcript ran = Transcript.of(Map.of("HOME", "/nonexistent"), "version");
     assertEquals(1, ran.code());
@@ -101,7 +100,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("the operator in nodewright is found first, without a word")
+  @DisplayName("the nodewright namespace is searched first, without any message")
   void inNodewright() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       cluster.operator("nodewright", "example/operator:v0.21.0@sha256:abc");
@@ -113,7 +112,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("the operator in skyhook is found with CN1, after a 403 in nodewright")
+  @DisplayName("an operator in the skyhook namespace is found after a 403 in nodewright, with a note")
   void inSkyhook() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       cluster.refuses(DEPLOYMENTS.formatted("nodewright"), 403, "forbidden");
@@ -129,7 +128,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("an operator elsewhere is found by a list of the cluster; several are CW1")
+  @DisplayName("an operator in another namespace is found by a cluster-wide list, with a warning if there are several")
   void elsewhere() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       nobodyIn(cluster, "nodewright", "skyhook");
@@ -149,7 +148,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("a list of the cluster that is forbidden is skipped silently")
+  @DisplayName("a forbidden cluster-wide list is skipped silently")
   void forbiddenElsewhere() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       nobodyIn(cluster, "nodewright", "skyhook");
@@ -162,7 +161,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("who may not see deployments is told so, and not that there is no operator")
+  @DisplayName("a user who cannot list Deployments sees the RBAC error instead of a missing operator")
   void unseen() {
     try (StandInCluster cluster = new StandInCluster("nodewright.nvidia.com")) {
       for (String place : List.of("namespaces/nodewright/", "namespaces/skyhook/", "")) {
@@ -176,7 +175,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("a selector that is none is named")
+  @DisplayName("the error for an invalid selector quotes it")
   void selector() {
     try (StandInCluster cluster = new StandInCluster("nodewright.nvidia.com")) {
       cluster.answers(
@@ -195,7 +194,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("an older operator is refused with CE5, an unknown version is CW2")
+  @DisplayName("an outdated operator is an error, and an unknown version is a warning")
   void gates() {
     try (StandInCluster cluster = new StandInCluster(OURS)) {
       cluster.answers("GET " + TUNE, nodeWright("v0.7.9"));
@@ -217,7 +216,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("an address where something else than an API server answers is one line")
+  @DisplayName("a response that is not from an API server produces a one-line error")
   void noApiServer() {
     try (StandInCluster cluster = new StandInCluster()) {
       cluster.answers("GET /apis", "<html>Please log in</html>");
@@ -231,7 +230,7 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("a cluster that does not answer is one line and exit 1")
+  @DisplayName("an unreachable cluster produces a one-line error and exit code 1")
   void unreachable() {
     StandInCluster cluster = new StandInCluster(OURS);
     Map<String, String> environment = cluster.environment();

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/// Command lines with all that they print, against a file of the same. `-Dgolden.update` rewrites
-/// the files; what differs is what users will meet.
+/// Compares the output of command lines with a golden file. `-Dgolden.update` rewrites the files;
+/// review the diff as a user-visible change.
 ///
-/// A file has a `$` line for each command line, then stdout, then stderr with `2> ` before each
-/// line, then the exit code when it is not 0.
+/// For each command, a file has a `$` line, then stdout, then stderr with `2> ` before each line,
+/// then the exit code if it is not 0.
 final class GoldenText {
 
   private static final Path FOLDER =
@@ -21,7 +21,7 @@ final class GoldenText {
 
   private final StringBuilder text = new StringBuilder();
 
-  /// Adds what a command line came to.
+  /// Appends a command line and its result.
   GoldenText add(Transcript ran, String... words) {
     text.append("$ kubectl nodewright");
     for (String word : words) {
@@ -36,7 +36,7 @@ final class GoldenText {
     return this;
   }
 
-  /// Compares all of it with the file of that name.
+  /// Asserts that everything added so far equals the named golden file.
   void matches(String name) {
     String printed =
         Arrays.stream(text.toString().split("\n", -1))

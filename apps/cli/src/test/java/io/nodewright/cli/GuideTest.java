@@ -17,9 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// "Write your first package", as a newcomer follows it: each command of the page is run in a
-/// shell, each file of it is written, and what is printed is what the page says. `…` stands for
-/// anything.
+/// Follows the "Write your first package" guide: writes each file, runs each command in a shell,
+/// and compares the output with the page. `…` in the page matches any text.
 @Tag("sandbox")
 class GuideTest {
 
@@ -33,7 +32,7 @@ class GuideTest {
   @TempDir Path folder;
 
   @Test
-  @DisplayName("all commands of docs/getting-started/first-package.md print what it says")
+  @DisplayName("every command in docs/getting-started/first-package.md prints the documented output")
   void guide() throws IOException, InterruptedException {
     Path home = Files.createDirectory(folder.resolve("home"));
     Path programs = Files.createDirectory(folder.resolve("bin"));
@@ -59,7 +58,7 @@ class GuideTest {
     assertEquals(13, commands);
   }
 
-  /// A command and what the page says that it prints.
+  /// A command from the guide and its documented output.
   private record Shown(String command, String output) {
 
     static List<Shown> of(String block) {
@@ -82,7 +81,7 @@ class GuideTest {
     }
   }
 
-  /// A `kubectl` that knows the one plugin.
+  /// Writes a fake `kubectl` that runs this plugin.
   private static void kubectl(Path programs) throws IOException {
     Path program = programs.resolve("kubectl");
     Files.writeString(

@@ -59,7 +59,7 @@ class LargeDashboardTest {
 
   private static void populate(Sandbox sandbox) throws IOException {
     sandbox.installCrds();
-    // It would mark every node unreachable, since none has a kubelet.
+    // Stop the controller manager. It would mark every node unreachable, since none has a kubelet.
     long controllers =
         Objects.requireNonNull(sandbox.controlPlane().processes().get("kube-controller-manager"));
     ProcessHandle.of(controllers).orElseThrow().destroy();

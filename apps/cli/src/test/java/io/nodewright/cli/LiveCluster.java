@@ -13,12 +13,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/// A cluster with a running operator and nodes that only pretend to run steps.
+/// A sandbox cluster with a running operator.
 final class LiveCluster implements AutoCloseable {
 
   private static final String AGENT = "nodewright.local/agent:0.21.0";
 
-  /// What a chart would have installed; here the operator is a process.
+  /// Lets the plugin discover the operator, which actually runs as a local process.
   private static final String DEPLOYMENT =
       """
       apiVersion: apps/v1

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// `package logs` (contract 07 §10.10), by a Job with two attempts.
+/// `package logs` against a fake API server, mostly for a Job with two attempts.
 class LogsTest {
 
   private static final String PODS = "GET /api/v1/namespaces/nodewright/pods";
@@ -52,7 +52,7 @@ class LogsTest {
           "{\"metadata\":%s,\"status\":{\"conditions\":[{\"type\":\"Complete\",\"status\":\"True\"}]}}"
               .formatted(meta("job")));
 
-  /// The later attempt comes first in the list.
+  /// Two attempts, listed newest first to test sorting.
   private static final String TWO =
       items(
           pod("try-b", "2026-01-01T00:05:00Z", "Running", ENDED, RUNNING),
@@ -74,7 +74,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("step containers in order, attempts by their start, each with a header")
+  @DisplayName("logs are printed by attempt start time and container order, each with a header")
   void inOrder() {
     cluster.answers(PODS, TWO);
     Transcript ran = cluster.run(LOGS);
@@ -99,7 +99,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("--tail is of each container, --node and --stage go to the API server")
+  @DisplayName("--tail applies to each container, and --node and --stage filter on the server")
   void tail() {
     cluster.answers(PODS, TWO);
     cluster.answers(log("try-a") + "?container=grub-apply&tailLines=1", "a2\n");
@@ -118,11 +118,11 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("-f goes on to the next container and the next attempt, and ends with the Job")
+  @DisplayName("-f continues with the next container and attempt, and ends when the Job does")
   void follow() {
     cluster.answersInTurn(
         PODS,
-        items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN)), // is there one?
+        items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN)), // existence check
         items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN)),
         items(pod("try-a", "2026-01-01T00:00:00Z", "Running", ENDED, RUNNING)),
         TWO);
@@ -145,7 +145,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("-f shows what a container that restarts in place prints after that")
+  @DisplayName("-f shows the new log of a restarted container")
   void restartInPlace() {
     String once = pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN);
     String again =
@@ -161,7 +161,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("-f waits without a bound for the first line of a step that is quiet")
+  @DisplayName("-f waits beyond the request timeout for a step's first line")
   void quiet() {
     cluster.answers(PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN)));
     cluster.answers(JOBS, DONE);
@@ -173,7 +173,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("-f ends a stream that says nothing when its pod is gone, and with an error")
+  @DisplayName("-f closes an idle log when its pod is deleted or listing pods fails")
   void gone() {
     String pod = pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN);
     cluster.answersInTurn(PODS, items(pod), items());
@@ -187,7 +187,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("-f ends when nobody reads it any more, as after `| head -1`")
+  @DisplayName("-f ends when stdout is closed, as by `| head -1`")
   void unheard() {
     cluster.answers(PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN)));
     cluster.answers(JOBS, BUSY);
@@ -209,7 +209,7 @@ class LogsTest {
         0, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 
-  /// Under a bound of requests that a test can outlast.
+  /// Follows the logs with a request timeout short enough for a test to exceed.
   private void follow(OutputStream out, OutputStream err) {
     Console console =
         new Console(
@@ -232,7 +232,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("a container that has not started is one line on stderr, with the reason")
+  @DisplayName("a container that has not started is reported on stderr with the reason")
   void waiting() {
     cluster.answers(
         PODS,
@@ -254,16 +254,16 @@ class LogsTest {
             "its image cannot be pulled",
             "{\"waiting\":{\"reason\":\"ImagePullBackOff\"}}",
             "has not started: ImagePullBackOff"),
-        arguments("it is being started", TURN, "has not started: PodInitializing"),
+        arguments("it is starting", TURN, "has not started: PodInitializing"),
         arguments(
             "it has failed",
             "{\"terminated\":{\"exitCode\":3,\"reason\":\"Error\"}}",
             "has failed: Error, exit code 3 (-v shows its log)"));
   }
 
-  @ParameterizedTest(name = "the copy container is told of without -v: {0}")
+  @ParameterizedTest(name = "the init container that copies the package is reported without -v: {0}")
   @MethodSource("copies")
-  @DisplayName("the copy container that has not started or has failed is told of without -v")
+  @DisplayName("a pending or failed init container that copies the package is reported without -v")
   void copy(String rule, String state, String told) {
     String pod = pod("try-a", "2026-01-01T00:00:00Z", "Pending", TURN, TURN);
     cluster.answers(PODS, items(pod.replaceFirst(Pattern.quote(ENDED), state)));
@@ -274,7 +274,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("no pod is CE16 and exit 1; a document is no form of a log")
+  @DisplayName("logs fails if there are no pods or if the output format is JSON")
   void none() {
     cluster.answers(PODS, items());
     Transcript ran = cluster.run(LOGS);

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Lists of many nodes, by the calls they take.
+/// Counts the API requests needed to list a large cluster.
 class ManyNodesTest {
 
   private static final int NODES = 2000;
@@ -22,7 +22,7 @@ class ManyNodesTest {
       """;
 
   @Test
-  @DisplayName("2,000 nodes come in pages of 500, and NodeWrights are listed once")
+  @DisplayName("2,000 nodes are listed in pages of 500, and NodeWrights are listed once")
   void paged() {
     try (StandInCluster cluster = new StandInCluster("nodewright.nvidia.com")) {
       List<String> nodes = new ArrayList<>();

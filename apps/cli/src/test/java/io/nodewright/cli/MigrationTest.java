@@ -67,7 +67,7 @@ class MigrationTest {
 
   @Test
   @Order(1)
-  @DisplayName("before the upgrade, --check names what blocks it")
+  @DisplayName("before the upgrade, --check lists the blockers")
   void precheck() {
     Transcript check = cluster.plugin("migrate", "--check");
     assertContains(
@@ -86,7 +86,7 @@ class MigrationTest {
 
   @Test
   @Order(2)
-  @DisplayName("an unfinished rollout holds every NodeWright, visibly")
+  @DisplayName("an unfinished Skyhook rollout blocks every NodeWright and is reported")
   void hold() throws IOException {
     cluster.upgrade();
     cluster.await("tuning", CONDITIONS, "SkyhookRolloutUnfinished");
@@ -148,7 +148,7 @@ class MigrationTest {
 
   @Test
   @Order(4)
-  @DisplayName("no Job starts beside an unfinished package pod of any Skyhook")
+  @DisplayName("no Job starts on a node with an unfinished Skyhook package pod")
   void waitsForLegacyPod() throws IOException {
     cluster.await("neighbor", "/status/packageList", "motd");
     assertEquals(0, cluster.jobs(Keys.NODE, "occupied"));
@@ -161,7 +161,7 @@ class MigrationTest {
 
   @Test
   @Order(5)
-  @DisplayName("an invalid Skyhook gets an event and can be fixed; a deleted mirror returns")
+  @DisplayName("an invalid Skyhook gets an event and can be fixed, and a deleted mirror is recreated")
   void invalidSkyhook() throws IOException {
     assertContains(
         cluster.events("reason=MirrorFailed,involvedObject.name=broken"), "spec.priority");
@@ -291,7 +291,7 @@ class MigrationTest {
 
   @Test
   @Order(9)
-  @DisplayName("a reset survives a restart, and the window ends in pruning")
+  @DisplayName("a reset survives an operator restart, and legacy state is pruned after the rollback window")
   void rollbackWindow() throws IOException {
     assertEquals(
         SkyhookCluster.STATE,
@@ -407,7 +407,7 @@ class MigrationTest {
 
   @Test
   @Order(13)
-  @DisplayName("a stop and an unfinished config change outlast the Skyhook")
+  @DisplayName("a stopped rollout and an unfinished config change are carried over from the Skyhook")
   void rolloutState() {
     for (String name : List.of("halted", "suspended")) {
       assertContains(

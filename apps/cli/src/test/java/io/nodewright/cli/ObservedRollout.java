@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// What the operator really does, from watches on its Jobs and on the batch state in the status.
+/// Records what the operator actually does, by watching its Jobs and the batch state in the status.
 final class ObservedRollout implements AutoCloseable {
   private final Set<String> jobs = new HashSet<>();
   private final Map<String, List<String>> steps = new TreeMap<>();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The package commands on packages that differ from the skeleton.
+/// The package commands on packages that differ from the one that `package init` creates.
 class PackageVariantsTest {
 
   @TempDir Path folder;
@@ -190,7 +190,7 @@ class PackageVariantsTest {
     return ran;
   }
 
-  /// `@` stands for the test's directory.
+  /// Runs a `package` command. `@` in the line expands to the test's directory.
   private Transcript run(String line) {
     return Transcript.of(
         Map.of(),

@@ -76,8 +76,8 @@ final class PlanCluster implements AutoCloseable {
         container.getImage().equals("example/app") ? Duration.ofHours(1) : Duration.ZERO, 0);
   }
 
-  /// A NodeWright for the nodes with these IDs, such as `1 2`, with more lines of its spec. Package
-  /// state outlives a NodeWright, so each test needs its own names.
+  /// A NodeWright manifest that selects the nodes with these IDs, such as `1 2`, plus extra spec
+  /// lines. Package state outlives a NodeWright, so each test needs its own names.
   static String nodeWright(String name, String ids, String... spec) {
     return """
         ---

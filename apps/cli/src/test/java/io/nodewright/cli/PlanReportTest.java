@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What `plan` prints for blockers, risks, invalid input and missing permissions.
+/// The output of `plan` for blockers, risks, invalid input and missing permissions.
 @Tag("sandbox")
 @ExtendWith(PlanCluster.Shared.class)
 class PlanReportTest {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 
 /// A sandbox with the chart's operator, in which each test takes hollow nodes for a pool of its
 /// own.
-@SuppressWarnings("NullAway.Init") // each subclass starts them in its own way
+@SuppressWarnings("NullAway.Init") // each subclass initializes the fields
 abstract class PolicySandbox {
   Sandbox sandbox;
   OperatorProcess operator;
@@ -41,7 +41,7 @@ abstract class PolicySandbox {
     }
   }
 
-  /// The node that the next [#reboot] takes first.
+  /// The first node that the next call of [#reboot] will use.
   String nextNode() {
     return "hollow-" + usedNodes;
   }

@@ -23,8 +23,8 @@ import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The program as people have it: the launcher of the archive, as a process of its own, with the
-/// jars that the archive has and no others.
+/// Runs the plugin as users do: through the release archive's launcher, in its own process, with
+/// only the jars that the archive contains.
 final class Program {
 
   private static final Pattern SHIPPED =
@@ -32,12 +32,11 @@ final class Program {
           ".*/((cli|api|engine|agent|oci|packages)/target/classes|(kubernetes|jackson|snakeyaml|bc|picocli|re2j|slf4j-api|"
               + "jmustache|okhttp|okio|kotlin|commons-|generator-annotations|nodewright-(api|engine|agent|oci|packages))[^/]*\\.jar)/?");
 
-  /// Of one run.
   private static final long PATIENCE_S = 120;
 
   private final Path folder;
 
-  /// Puts it into that folder.
+  /// Installs the launcher and jar into `folder`.
   Program(Path folder) {
     this.folder = folder;
     try {
@@ -60,7 +59,8 @@ final class Program {
     }
   }
 
-  /// A jar that only names the others: the launcher knows one jar.
+  /// Writes a jar whose manifest only references the other jars, because the launcher expects a
+  /// single jar.
   private static void writeJar(Path jar) throws IOException {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -75,15 +75,15 @@ final class Program {
     new JarOutputStream(Files.newOutputStream(jar), manifest).close();
   }
 
-  /// Runs it under that name, such as `bin/kubectl-nodewright`, with nobody to answer.
+  /// Runs the executable `name`, such as `bin/kubectl-nodewright`, with stdin closed.
   Transcript run(String name, Map<String, String> environment, String... words) {
     Running running = start(name, environment, words);
     return running.end();
   }
 
-  /// Starts it.
   Running start(String name, Map<String, String> environment, String... words) {
-    // As a terminal starts it: a build in the background passes on that Ctrl-C is ignored.
+    // Restore the default SIGINT handling. A build that runs in the background ignores SIGINT, and
+    // its children inherit that.
     List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
     command.add(folder.resolve(name).toString());
     command.addAll(List.of(words));
@@ -99,7 +99,6 @@ final class Program {
     }
   }
 
-  /// A run of it.
   static final class Running {
     private final Process process;
     private final CompletableFuture<String> out;
@@ -112,17 +111,16 @@ final class Program {
       err = reading(process.getErrorStream(), _ -> {});
     }
 
-    /// What is on stdout by now.
+    /// The stdout output so far.
     String seen() {
       return seen.toString();
     }
 
-    /// Whether it has not ended.
     boolean runs() {
       return process.isAlive();
     }
 
-    /// Interrupts it, as Ctrl-C does.
+    /// Sends SIGINT, as Ctrl-C does.
     void interrupt() {
       try {
         new ProcessBuilder("kill", "-INT", Long.toString(process.pid())).start().waitFor();
@@ -133,13 +131,13 @@ final class Program {
       }
     }
 
-    /// Waits for its end, with nothing more to read for it.
+    /// Closes stdin and waits for the process to exit.
     Transcript end() {
       try {
         process.getOutputStream().close();
         if (!process.waitFor(PATIENCE_S, TimeUnit.SECONDS)) {
           process.destroyForcibly();
-          throw new AssertionError("it does not end; so far: " + seen());
+          throw new AssertionError("the process did not exit; stdout so far: " + seen());
         }
         return new Transcript(process.exitValue(), out.join(), err.join());
       } catch (IOException e) {
@@ -168,7 +166,6 @@ final class Program {
       return all.toString(StandardCharsets.UTF_8);
     }
 
-    /// Its standard input.
     OutputStream input() {
       return process.getOutputStream();
     }

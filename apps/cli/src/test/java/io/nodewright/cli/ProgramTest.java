@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The executable itself: names, streams, signals and exit codes. What a command says is told by
-/// the tests that run it in this process.
+/// Tests the plugin as a separate process: executable names, streams, signals and exit codes.
+/// Command output is covered by the in-process tests.
 @Tag("sandbox")
 @ExtendWith(RealCluster.Shared.class)
 class ProgramTest {
@@ -52,7 +52,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("--version and version --client-only are one line, without a cluster")
+  @DisplayName("--version and version --client-only print one line without a cluster")
   void versions() {
     Transcript only = program.run(PLUGIN, Map.of(), "version", "--client-only");
     assertEquals(0, only.code(), only::err);
@@ -63,7 +63,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("options that the environment has for other Java programs change nothing")
+  @DisplayName("JAVA_TOOL_OPTIONS and JDK_JAVA_OPTIONS are ignored")
   void otherOptions() {
     Map<String, String> set =
         Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC", "JDK_JAVA_OPTIONS", "-ea");
@@ -73,7 +73,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("without a runtime of its own, an older Java is one line, no stack trace")
+  @DisplayName("without a bundled runtime, an outdated Java produces a one-line error")
   void olderJava() throws IOException {
     Path java = folder.resolve("jdk-17/bin/java");
     Files.createDirectories(java.getParent());
@@ -86,7 +86,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("kubectl skyhook says its new name once, and is the same program")
+  @DisplayName("kubectl skyhook prints a deprecation notice and runs the same program")
   void legacyName() {
     Transcript ran = program.run("bin/kubectl-skyhook", Map.of(), "pause");
     assertEquals(1, ran.code());
@@ -105,7 +105,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("libraries print nothing, and stdout is the document alone")
+  @DisplayName("stdout contains only the JSON, and libraries print nothing")
   void streams() {
     cluster.clean().node("gpu1", Map.of("nodeState_" + TUNE, "{bad"));
     Transcript ran = program.run(PLUGIN, cluster.environment(), "node", "status", "-o", "json");
@@ -118,7 +118,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("a question is answered over stdin; a closed one is CE9 and exit 1")
+  @DisplayName("a prompt reads its answer from stdin, and a closed stdin exits 1")
   void questions() throws IOException {
     cluster.clean();
     Program.Running asked = program.start(PLUGIN, cluster.environment(), "pause", TUNE);
@@ -136,7 +136,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("Ctrl-C is exit 130; until then --watch shows rows that change, and only those")
+  @DisplayName("--watch prints only changed rows, and Ctrl-C exits 130")
   void watch() {
     cluster.clean();
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, STATE));
@@ -150,7 +150,7 @@ class ProgramTest {
         gpu2  kernel-tune  unknown  1/2       true      false
         """;
     Await.until("the table", PATIENCE, () -> watching.seen().equals(first));
-    // Not a change to be seen: a heartbeat is none either.
+    // An unrelated change must not print a row.
     edit("gpu1", "somebody.else/key", "value");
     edit("gpu2", Keys.status(TUNE), "erroring");
     Await.until("the row", PATIENCE, () -> watching.seen().length() > first.length());
@@ -162,7 +162,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("--watch ends with its reader: at the first change after `| head -1`")
+  @DisplayName("--watch exits at the first change after stdout is closed, as by `| head -1`")
   void watchWithoutReader() throws IOException {
     cluster.clean().node("gpu1", Map.of("nodeState_" + TUNE, STATE));
     Path first = folder.resolve("first-line");
@@ -172,7 +172,7 @@ class ProgramTest {
         program.start("first-line", cluster.environment(), "node", "status", "--watch");
     Await.until("the heading", PATIENCE, () -> watching.seen().startsWith("NODE"));
     Await.until(
-        "its end",
+        "the process exits",
         PATIENCE,
         () -> {
           edit("gpu1", Keys.status(TUNE), "erroring " + System.nanoTime());
@@ -182,7 +182,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("the kubeconfig alone says which cluster is meant, whatever KUBERNETES_MASTER is")
+  @DisplayName("KUBERNETES_MASTER does not override the kubeconfig")
   void otherMaster() {
     cluster.clean();
     Map<String, String> environment = new HashMap<>(cluster.environment());
@@ -192,7 +192,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("tls-server-name is the name that the server's certificate has to have")
+  @DisplayName("the server's certificate must match tls-server-name")
   void serverName() throws IOException {
     cluster.clean();
     assertEquals("No resources found.\n", named("kubernetes.default.svc").err());
@@ -202,7 +202,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("where a kubeconfig names no authority, those of the computer count")
+  @DisplayName("the system CAs are used if the kubeconfig has no CA")
   void authorities() throws IOException {
     cluster.clean();
     String kubeconfig = Files.readString(Path.of(cluster.environment().get("KUBECONFIG")));
@@ -229,10 +229,10 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("the executable that kubectl asks offers live names")
+  @DisplayName("kubectl_complete-nodewright offers names from the cluster")
   void completion() {
     cluster.clean();
-    // What has not come in time is not offered: on a busy computer one asks again.
+    // Retry, because completion can time out on a busy machine.
     Await.until(
         "the name",
         PATIENCE,
@@ -244,7 +244,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("a 403 names verb and resource, and is not a \"not found\"")
+  @DisplayName("a 403 names the verb and resource, and is not reported as not found")
   void withoutRights() {
     cluster.clean();
     Map<String, String> guest = cluster.environmentOf("guest");
@@ -272,7 +272,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("without a cluster, with a typo: one line, exit 1, no stack trace")
+  @DisplayName("an unreachable cluster or a mistyped name produces a one-line error and exit code 1")
   void oneLine() throws IOException {
     cluster.clean();
     Path nowhere = folder.resolve("nowhere");

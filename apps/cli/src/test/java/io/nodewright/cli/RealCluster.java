@@ -21,11 +21,11 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// A real API server with our kinds, without an operator: what is written stays as it was written.
-/// Shared by all tests of a run; each test begins with [#clean()].
+/// A real API server with the CRDs but no operator, so nothing changes what a test writes. All
+/// tests share it, and each begins with [#clean()].
 final class RealCluster implements AutoCloseable {
 
-  /// The NodeWright of the transcripts in contract 07 §17.
+  /// The name of the NodeWright that [#clean()] creates.
   static final String TUNE = "kernel-tune";
 
   static final String STATE =
@@ -57,7 +57,7 @@ final class RealCluster implements AutoCloseable {
     return Map.of("KUBECONFIG", sandbox.kubeconfig().toString(), "HOME", folder.toString());
   }
 
-  /// The same for somebody whom nobody has given any right.
+  /// An environment whose kubeconfig impersonates `user`, who has no RBAC permissions by default.
   Map<String, String> environmentOf(String user) {
     Path kubeconfig = folder.resolve("kubeconfig-" + user);
     try {
@@ -73,7 +73,7 @@ final class RealCluster implements AutoCloseable {
     return environment;
   }
 
-  /// Lets somebody read one of our kinds, and nothing else.
+  /// Grants `user` get and list on one resource of the NodeWright API group.
   void letRead(String user, String resource) {
     sandbox.apply(
         """
@@ -96,7 +96,8 @@ final class RealCluster implements AutoCloseable {
     return Transcript.of(environment(), words);
   }
 
-  /// No node, and the one NodeWright, handled last by an operator of this version.
+  /// Deletes all nodes and NodeWrights, and creates `kernel-tune` with a current operator version
+  /// annotation.
   RealCluster clean() {
     client().nodes().delete();
     client().resources(NodeWright.class).delete();
@@ -114,9 +115,9 @@ final class RealCluster implements AutoCloseable {
     return this;
   }
 
-  /// A node with the label that the NodeWright selects.
+  /// Creates a cordoned node that the NodeWright selects.
   ///
-  /// @param annotations under our prefix, without it
+  /// @param annotations keys without the `nodewright.nvidia.com/` prefix
   RealCluster node(String name, Map<String, String> annotations) {
     return node(name, Map.of("pool", "gpu"), annotations);
   }
@@ -144,7 +145,7 @@ final class RealCluster implements AutoCloseable {
     return client().nodes().withName(node).get();
   }
 
-  /// An annotation of a node under our prefix; empty when it is absent.
+  /// A node's annotation, by its key without the `nodewright.nvidia.com/` prefix; empty if absent.
   String annotation(String node, String key) {
     Map<String, String> all = read(node).getMetadata().getAnnotations();
     return all == null ? "" : all.getOrDefault(Keys.PREFIX + key, "");
@@ -154,14 +155,14 @@ final class RealCluster implements AutoCloseable {
     return client().resources(NodeWright.class).withName(TUNE).get();
   }
 
-  /// Writes by the plugin that the API server has noted.
+  /// The plugin's write requests in the audit log.
   List<String> writes() {
     return requests().stream()
         .filter(line -> !line.matches(".*\"verb\":\"(get|list|watch)\".*"))
         .toList();
   }
 
-  /// All requests by the plugin that the API server has noted.
+  /// All of the plugin's requests in the audit log.
   List<String> requests() {
     try (Stream<String> lines = Files.lines(folder.resolve("logs/audit.log"))) {
       return lines.filter(line -> line.contains("kubectl-nodewright/")).toList();
@@ -180,7 +181,7 @@ final class RealCluster implements AutoCloseable {
     }
   }
 
-  /// Gives tests the cluster; starts it for the first and closes it after the last.
+  /// Injects the cluster into tests. It starts on first use and closes at the end of the run.
   static final class Shared implements ParameterResolver {
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What resets remove and what they leave (contract 07 §10.3, §10.7, §10.9, §10.11).
+/// Checks what each kind of reset removes and keeps, against a real API server.
 @Tag("sandbox")
 @ExtendWith(RealCluster.Shared.class)
 class ResetOnServerTest {
@@ -45,7 +45,7 @@ class ResetOnServerTest {
   }
 
   @Test
-  @DisplayName("reset removes the keys of the NodeWright and no other; the cordon stays")
+  @DisplayName("reset removes only this NodeWright's keys and keeps the cordon")
   void everyKey() {
     cluster.node(
         "gpu1",
@@ -81,7 +81,7 @@ class ResetOnServerTest {
 
   @Test
   @DisplayName(
-      "the cordon's annotation goes where the NodeWright does not select the node, or is gone")
+      "reset removes the cordon annotation if the NodeWright is deleted or no longer selects the node")
   void cordonOfTheDeselected() {
     cluster.node(
         "off",
@@ -148,7 +148,7 @@ class ResetOnServerTest {
 
   @Test
   @DisplayName(
-      "batches start over, and with reset the order of nodes; --skip-batch-reset does neither")
+      "dp reset clears the batch state, reset also clears the node order, and --skip-batch-reset keeps both")
   void batches() {
     status();
     cluster.run("reset", TUNE, "-y", "--skip-batch-reset");
@@ -172,7 +172,7 @@ class ResetOnServerTest {
   }
 
   @Test
-  @DisplayName("--package goes by version, spares other versions, and never touches batches")
+  @DisplayName("--package removes only the given version and keeps the batch state")
   void onePackage() {
     status();
     cluster.node(
@@ -205,7 +205,7 @@ class ResetOnServerTest {
   }
 
   @Test
-  @DisplayName("a state map that cannot be read does not stop a reset of that node")
+  @DisplayName("a node with a malformed state annotation can be reset")
   void malformed() {
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, "{not json"));
     assertEquals(0, cluster.run("node", "reset", "gpu1", "--nodewright", TUNE, "-y").code());
@@ -213,7 +213,7 @@ class ResetOnServerTest {
   }
 
   @Test
-  @DisplayName("an uninstall under way is not cut short but with --abandon-uninstall")
+  @DisplayName("an uninstall in progress is aborted only with --abandon-uninstall")
   void guard() {
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, STATE));
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, UNINSTALLING));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// `reset` where the API server refuses a part of it (contract 07 §6, §9, §10.3).
+/// `reset` when the API server denies some of its requests.
 class ResetTest {
 
   private static final String TUNE = "/apis/nodewright.nvidia.com/v1alpha1/nodewrights/tune";
@@ -32,7 +32,7 @@ class ResetTest {
   }
 
   @Test
-  @DisplayName("a refused status is an error after the document that tells of the nodes")
+  @DisplayName("if the status patch is denied, reset still reports the changed nodes and then fails")
   void refusedStatus() {
     cluster.answers(
         "GET " + TUNE,
@@ -63,7 +63,7 @@ class ResetTest {
   }
 
   @Test
-  @DisplayName("where one node may not be written the others are, batches stay, and it is exit 1")
+  @DisplayName("if one node's patch is denied, reset updates the others, keeps the batch state and exits 1")
   void refusedNode() {
     String other = NODE.replace("gpu1", "gpu2");
     cluster.answers(
@@ -86,7 +86,7 @@ class ResetTest {
   }
 
   @Test
-  @DisplayName("reset --package goes on, with CW2, where the NodeWright cannot be read")
+  @DisplayName("reset --package continues with a warning if the NodeWright cannot be read")
   void unreadable() {
     cluster.refuses("GET " + TUNE, 403, "you may not");
     Transcript ran = cluster.run("reset", "tune", "--package", "grub", "-y");

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Each sample package by `package run`: installed, run again, changed, upgraded, and all is as it
-/// was before.
+/// Runs each sample package through `package run`: install, rerun, config change, upgrade and
+/// uninstall.
 @Tag("sandbox")
 class SamplePackagesTest {
 
@@ -27,9 +27,9 @@ class SamplePackagesTest {
 
   @TempDir Path folder;
 
-  /// What a sample is tried with.
+  /// A sample package and its `package run` flags.
   ///
-  /// @param older a version to upgrade from; empty where the sample has no upgrade
+  /// @param older a version to upgrade from; empty if the sample has no upgrade stage
   record Life(String name, String older, List<String> flags) {
 
     Life {
@@ -42,7 +42,7 @@ class SamplePackagesTest {
     }
   }
 
-  static Stream<Life> lives() {
+  static Stream<Life> sampleCases() {
     return Stream.of(
         new Life(
             "motd",
@@ -101,8 +101,8 @@ class SamplePackagesTest {
                 "schedule=@hourly")));
   }
 
-  @ParameterizedTest(name = "{0}: all its stages work, and uninstall leaves nothing")
-  @MethodSource("lives")
+  @ParameterizedTest(name = "{0}: every stage succeeds, and uninstall restores the host")
+  @MethodSource("sampleCases")
   void life(Life life) throws IOException {
     List<String> words =
         new ArrayList<>(List.of("package", "run", SAMPLES.resolve(life.name()).toString()));
@@ -119,7 +119,7 @@ class SamplePackagesTest {
     assertEquals(!life.older().isEmpty(), ran.out().contains("upgrade from " + life.older()));
   }
 
-  /// The same package under an older version.
+  /// Copies the sample and gives the copy the older version number.
   private Path older(Life life) throws IOException {
     Path sample = SAMPLES.resolve(life.name());
     Path copy = folder.resolve("older");
@@ -139,7 +139,7 @@ class SamplePackagesTest {
   }
 
   @Test
-  @DisplayName("no sample has anything wrong")
+  @DisplayName("every sample passes validate --strict")
   void valid() throws IOException {
     try (Stream<Path> samples = Files.list(SAMPLES)) {
       List<Path> folders = samples.filter(Files::isDirectory).sorted().toList();

@@ -25,9 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Ten ways in which a node comes to a stand, with a running operator: `explain` of the node, the
-/// first command that anybody tries, names the reason and what releases it, and the command that it
-/// offers for a deeper look works.
+/// Ten ways in which a node gets stuck, with a running operator. For each, `explain` must name the
+/// reason and the remedy, and the diagnostic command that it suggests must work.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SituationsTest {
@@ -35,8 +34,8 @@ class SituationsTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String DEEPER = "    details: ";
 
-  /// Selects the node with that label; one package, whose fields beside version and image are
-  /// given.
+  /// A template for a NodeWright with one package. Its arguments are the name, annotations, node
+  /// label, extra spec field, image name and extra package fields.
   private static final String NODE_WRIGHT =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
@@ -73,7 +72,8 @@ class SituationsTest {
                   .withBackOffScale(0.1)
                   .withHollow(SituationsTest::run, Reporting.EVERY_CHANGE));
 
-  /// Stages of the NodeWright `fails` fail, those of `held` do not end, servers serve.
+  /// The apply step fails for the NodeWright `fails` and runs for an hour for `held`. All other
+  /// containers succeed.
   private static HollowStep run(Pod pod, Container container, int attempt) {
     String name = pod.getMetadata().getName();
     if (!container.getName().equals("pkg-apply")) {
@@ -159,7 +159,7 @@ class SituationsTest {
 
   static Stream<Arguments> situations() {
     return Stream.of(
-        arguments("a budget", "hollow-0", "disruption budget", "PodDisruptionBudget"),
+        arguments("a PodDisruptionBudget", "hollow-0", "disruption budget", "PodDisruptionBudget"),
         arguments(
             "a protected pod",
             "hollow-1",
@@ -178,7 +178,7 @@ class SituationsTest {
             "is being retried; last error: container pkg-apply: exit code 4",
             "kubectl nodewright package rerun pkg --nodewright fails --node hollow-4"),
         arguments(
-            "a NodeWright before it",
+            "an earlier NodeWright",
             "hollow-4",
             "NodeWright fails is not complete on this node",
             "see NodeWright fails"),
@@ -188,23 +188,23 @@ class SituationsTest {
             "taint example.com/dedicated=db:NoSchedule is not tolerated",
             "remove the taint, or add it to additionalTolerations"),
         arguments(
-            "a record that cannot be read",
+            "a malformed state annotation",
             "hollow-6",
             "its state annotation cannot be parsed: not JSON",
             "kubectl nodewright node reset hollow-6 --nodewright unread"),
         arguments(
-            "a held change of config",
+            "a pending config change",
             "hollow-7",
             "changed configMap keys [a.conf] are held back",
             "wait for those nodes to complete the previous config"),
         arguments(
-            "an image that is not there",
+            "a missing image",
             "node-0",
             "image example/nobody-has-it:1.0.0: ",
             "kubectl nodewright package rerun pkg --nodewright image --node node-0"));
   }
 
-  @ParameterizedTest(name = "explain names the reason and the way out: {0}")
+  @ParameterizedTest(name = "explain names the reason and the remedy: {0}")
   @MethodSource("situations")
   @DisplayName("explain")
   void explained(String situation, String node, String reason, String release) {
@@ -229,13 +229,13 @@ class SituationsTest {
         told::out);
     assertEquals("", told.err());
     for (List<String> deeper : deeper(told.out())) {
-      // Nodes of a sandbox serve no logs: that is a warning, not an error.
+      // Sandbox nodes serve no logs, which must be a warning rather than an error.
       Transcript looked = cluster.run(deeper.toArray(String[]::new));
       assertEquals(0, looked.code(), () -> deeper + looked.err());
     }
   }
 
-  /// The commands of the plugin that are offered.
+  /// The plugin commands that the output suggests on its `details:` lines.
   private static List<List<String>> deeper(String told) {
     List<List<String>> commands = new ArrayList<>();
     told.lines()

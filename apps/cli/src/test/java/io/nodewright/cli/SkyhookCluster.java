@@ -125,7 +125,7 @@ final class SkyhookCluster implements AutoCloseable {
 
   void killOperator() throws IOException {
     Objects.requireNonNull(operator).kill();
-    kubectl("delete lease --all"); // saves waiting for it to expire
+    kubectl("delete lease --all"); // avoids waiting for the leader lease to expire
   }
 
   void restartOperator() throws IOException {
@@ -203,7 +203,7 @@ final class SkyhookCluster implements AutoCloseable {
         Map.of("KUBECONFIG", sandbox.kubeconfig().toString(), "HOME", folder.toString()), words);
   }
 
-  /// Reads an API path; a missing node if it is not found.
+  /// Reads an API path; returns a `MissingNode` if it is not found.
   JsonNode get(String path) {
     return JsonMapper.shared().readTree(NullDefaults.text(sandbox.client().raw(path)));
   }

@@ -22,8 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// An API server that answers as it is told to and writes down each call. What it was not told of
-/// is not there (404).
+/// An API server that returns canned responses and records every request. Requests are identified
+/// by method and path, such as `GET /apis`; unknown ones get a 404.
 final class StandInCluster implements AutoCloseable {
 
   static final String DEPLOYMENT =
@@ -47,7 +47,7 @@ final class StandInCluster implements AutoCloseable {
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final List<Headers> headers = new CopyOnWriteArrayList<>();
 
-  /// One that serves these groups.
+  /// Starts a server whose discovery document lists these API groups.
   StandInCluster(String... groups) {
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -73,69 +73,68 @@ final class StandInCluster implements AutoCloseable {
     server.start();
   }
 
-  /// Answers calls like that with this from now on.
+  /// Responds to this request with 200 and `body`.
   void answers(String call, String body) {
     answers.put(call, new Answer(200, body, Duration.ZERO));
   }
 
-  /// Answers calls like that only after a while.
+  /// Responds to this request with 200 and `body` after a delay.
   void answersAfter(Duration after, String call, String body) {
     answers.put(call, new Answer(200, body, after));
   }
 
-  /// Answers calls like that with each of these in turn, and with the last one ever after.
+  /// Responds to successive requests with each body in turn, then repeats the last one.
   void answersInTurn(String call, String... bodies) {
     answers.put(call, new Answer(200, bodies[bodies.length - 1], Duration.ZERO));
     turns.put(call, new ConcurrentLinkedQueue<>(List.of(bodies)));
   }
 
-  /// Answers calls for that list by pages, as large as the call asks for.
+  /// Serves these items as a list, honoring `limit` and `continue`.
   void pages(String call, List<String> items) {
     paged.put(call, List.copyOf(items));
   }
 
-  /// Adds these `Warning` headers to the answers to calls like that.
+  /// Adds these `Warning` headers to the responses to this request.
   void warns(String call, String... values) {
     warnings.put(call, List.of(values));
   }
 
-  /// Refuses calls like that from now on.
+  /// Responds to this request with an error Status.
   void refuses(String call, int code, String message) {
     answers.put(
         call,
         new Answer(code, "{\"kind\":\"Status\",\"message\":\"" + message + "\"}", Duration.ZERO));
   }
 
-  /// Has an operator in that namespace.
+  /// Serves an operator Deployment in this namespace.
   void operator(String namespace, String image) {
     answers(
         "GET /apis/apps/v1/namespaces/" + namespace + "/deployments",
         "{\"items\":[" + DEPLOYMENT.formatted(namespace, image) + "]}");
   }
 
-  /// All calls, as method and path.
+  /// The method and path of every request received.
   List<String> calls() {
     return List.copyOf(calls);
   }
 
-  /// What all calls said of that header; empty for those that have none.
+  /// The value of this header in every request received; empty where it was absent.
   List<String> headers(String name) {
     return headers.stream()
         .map(each -> String.valueOf(each.getOrDefault(name, List.of("")).getFirst()))
         .toList();
   }
 
-  /// The queries of all calls that have one, as they were sent.
+  /// The raw query string of every request received.
   List<String> queries() {
     return List.copyOf(queries);
   }
 
-  /// Where it is.
   String address() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /// Runs a command line against it.
+  /// Runs a plugin command against this server.
   Transcript run(String... words) {
     return Transcript.of(environment(), words);
   }
@@ -152,7 +151,7 @@ final class StandInCluster implements AutoCloseable {
     queries.add(query);
     Answer answer = answer(call, query);
     if (!answer.after().isZero()) {
-      LockSupport.parkNanos(answer.after().toNanos()); // a slow server is what is tested
+      LockSupport.parkNanos(answer.after().toNanos()); // simulates a slow server
     }
     byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
     warnings
@@ -196,7 +195,6 @@ final class StandInCluster implements AutoCloseable {
     return found.find() ? Integer.parseInt(found.group(1)) : otherwise;
   }
 
-  /// Answers nobody any more.
   void stop() {
     server.stop(0);
   }

@@ -14,8 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import javax.net.ServerSocketFactory;
 
-/// A proxy that speaks SOCKS 5 or HTTP, as it is spoken to, and leads everybody to one server,
-/// whatever is asked for.
+/// A SOCKS 5 and HTTP proxy that forwards every connection to one server, whatever address was
+/// requested.
 final class StandInProxy implements AutoCloseable {
 
   private static final int SOCKS = 5;
@@ -24,7 +24,7 @@ final class StandInProxy implements AutoCloseable {
   private final URI server;
   private final List<String> asked = new CopyOnWriteArrayList<>();
 
-  /// @param server to lead to
+  /// @param server the URL to forward to
   StandInProxy(String server) {
     this(server, ServerSocketFactory.getDefault());
   }
@@ -39,12 +39,12 @@ final class StandInProxy implements AutoCloseable {
     Thread.ofVirtual().start(this::serve);
   }
 
-  /// Its address without a scheme.
+  /// The proxy's `host:port`.
   String address() {
     return "127.0.0.1:" + door.getLocalPort();
   }
 
-  /// What it was asked for: the address, and the password where there was one.
+  /// The request of each connection: the target address, and any `Proxy-Authorization` header.
   List<String> asked() {
     return List.copyOf(asked);
   }
@@ -55,7 +55,7 @@ final class StandInProxy implements AutoCloseable {
         Socket client = door.accept();
         Thread.ofVirtual().start(() -> lead(client));
       } catch (IOException e) {
-        return; // closed
+        return; // the proxy was closed
       }
     }
   }
@@ -84,11 +84,11 @@ final class StandInProxy implements AutoCloseable {
       Thread.ofVirtual().start(() -> copy(onwards, client));
       copy(client, onwards);
     } catch (IOException e) {
-      // the client has gone
+      // the client disconnected
     }
   }
 
-  /// RFC 1928, for a name and without a password.
+  /// Performs the SOCKS 5 handshake (RFC 1928), for a domain name and without authentication.
   private void socks(DataInputStream in, Socket client) throws IOException {
     in.readNBytes(in.read());
     client.getOutputStream().write(new byte[] {SOCKS, 0});
@@ -111,7 +111,7 @@ final class StandInProxy implements AutoCloseable {
       from.getInputStream().transferTo(to.getOutputStream());
       to.shutdownOutput();
     } catch (IOException e) {
-      // one of the two has closed
+      // one side closed the connection
     }
   }
 

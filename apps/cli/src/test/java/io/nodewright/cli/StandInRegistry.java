@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// A small registry that wants credentials: blobs and manifests by the OCI distribution protocol.
+/// A minimal OCI registry that requires basic authentication.
 final class StandInRegistry implements AutoCloseable {
 
   private final HttpServer server;
@@ -31,12 +31,12 @@ final class StandInRegistry implements AutoCloseable {
     return "127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /// A Docker configuration that has them.
+  /// A Docker `config.json` with this registry's credentials.
   String credentials() {
     return "{\"auths\":{\"%s\":{\"auth\":\"%s\"}}}".formatted(address(), authorization);
   }
 
-  /// The manifest under that tag.
+  /// The manifest stored under this tag.
   String content(String repository, String tag) {
     return new String(
         kept.getOrDefault("/v2/" + repository + "/manifests/" + tag, new byte[0]),

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What is read, as people see it, and what is never touched: transcripts against a real API
-/// server.
+/// The output of `node`, `package`, `events`, `wait` and `explain` against a real API server, and
+/// the fields that no command may change.
 @Tag("sandbox")
 @ExtendWith(RealCluster.Shared.class)
 class StoryOnServerTest {
@@ -43,7 +43,7 @@ class StoryOnServerTest {
   }
 
   @Test
-  @DisplayName("tables and documents are those of the golden file")
+  @DisplayName("table, JSON and YAML output matches the golden file")
   void tables() {
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, "{}", "runtimeRequiredCordon", "true"));
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE, "status_" + TUNE, "in_progress"));
@@ -80,7 +80,7 @@ class StoryOnServerTest {
   }
 
   @Test
-  @DisplayName("events are told oldest first, of one object or of all, and others' are not")
+  @DisplayName("events lists only the operator's events, oldest first, for one object or all")
   void events() {
     event(
         "one",
@@ -122,7 +122,7 @@ class StoryOnServerTest {
 
   @Test
   @DisplayName(
-      "wait ends with the status, with its bound as an error, or with a name that is not there")
+      "wait succeeds when the status is reached, and fails on a timeout or an unknown name")
   void waiting() {
     publish("in_progress");
     Transcript late = cluster.run("wait", TUNE, "--timeout", "1s");
@@ -146,7 +146,7 @@ class StoryOnServerTest {
 
   @Test
   @DisplayName(
-      "explain says that nothing moves without an operator, and knows nodes and NodeWrights")
+      "explain accepts a node or a NodeWright, and notes a missing operator")
   void explain() {
     cluster.node("gpu1", Map.of());
     Transcript ran = cluster.run("explain", "gpu1");
@@ -163,7 +163,7 @@ class StoryOnServerTest {
   }
 
   @Test
-  @DisplayName("no command touches a legacy key or object, a spec or a cordon, or asks for one")
+  @DisplayName("no command changes legacy annotations, taints, the spec or a cordon, or uses the legacy API")
   void legacyIsLeftAlone() {
     Map<String, String> ours = Map.of("nodeState_" + TUNE, STATE, "cordon_" + TUNE, "true");
     cluster.node("gpu1", ours);
@@ -202,7 +202,7 @@ class StoryOnServerTest {
     Map<String, String> left = new TreeMap<>(cluster.read("gpu1").getMetadata().getAnnotations());
     assertEquals("old", left.get(LEGACY.get(0)));
     assertEquals("true", left.get(LEGACY.get(1)));
-    // It ignores the node too, so `node unignore` has to remove it.
+    // The legacy label also ignores the node, so `node unignore` has to remove it.
     assertFalse(
         cluster.read("gpu1").getMetadata().getLabels().containsKey("skyhook.nvidia.com/ignore"));
     assertTrue(cluster.read("gpu1").getSpec().getUnschedulable());
@@ -222,7 +222,7 @@ class StoryOnServerTest {
 
   @Test
   @DisplayName(
-      "an upstream operator's record is read, and what we write has its members and no others")
+      "node state from the upstream operator is read, and new entries use only its fields")
   void interoperates() {
     cluster.node(
         "gpu1",

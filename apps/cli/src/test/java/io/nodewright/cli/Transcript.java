@@ -11,19 +11,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/// What one command line came to: all that a person or a script sees of it.
-///
-/// @param code the exit code
-/// @param out stdout
-/// @param err stderr
+/// The exit code, stdout and stderr of one command line.
 record Transcript(int code, String out, String err) {
 
-  /// Runs a command line with nobody to answer.
+  /// Runs a command line in this process, with an empty stdin.
   static Transcript of(Map<String, String> environment, String... words) {
     return answered("", environment, words);
   }
 
-  /// Runs a command line whose questions get these answers.
+  /// Runs a command line in this process, with `answers` as stdin.
   static Transcript answered(String answers, Map<String, String> environment, String... words) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Two people who write to the records of nodes while the operator does.
+/// Two users edit node state with the plugin while the operator is writing it too.
 @Tag("sandbox")
 @Tag("slow")
 class TwoPeopleTest {
@@ -34,7 +34,7 @@ class TwoPeopleTest {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final String TUNE = "tune";
 
-  /// A NodeWright that nobody but the two writes for: the operator leaves it alone.
+  /// A disabled NodeWright, whose node state only the two users write.
   private static final String QUIET = "quiet";
 
   private static final String NODE_WRIGHT =
@@ -53,8 +53,7 @@ class TwoPeopleTest {
 
   @Test
   @DisplayName(
-      "two loops of update-state, reset and rerun beside a rollout: no lost update, no record"
-          + " that cannot be read")
+      "concurrent update-state, reset and rerun during a rollout lose no update and corrupt no state")
   void beside() throws InterruptedException, ExecutionException {
     try (LiveCluster cluster =
             new LiveCluster(
@@ -71,8 +70,7 @@ class TwoPeopleTest {
         all.addAll(one.get());
       }
 
-      // Each told what it did; a conflict that outlasted five tries is an error that names its
-      // node.
+      // A command may give up after five conflicts, but rarely, and its error must name the node.
       long failed = all.stream().filter(ran -> ran.code() != 0).count();
       assertTrue(
           all.stream()
@@ -82,12 +80,12 @@ class TwoPeopleTest {
       assertTrue(failed * 20 <= all.size(), () -> failed + " of " + all.size() + " gave up");
       nothingIsLost(cluster);
       everythingReads(cluster);
-      Await.until("the rollout ends all the same", PATIENCE, () -> complete(cluster));
+      Await.until("the rollout still completes", PATIENCE, () -> complete(cluster));
     }
   }
 
-  /// One person's work: an entry of their own per round on the quiet NodeWright, and what disturbs
-  /// the rollout of the other.
+  /// One user's commands. Each round adds and removes the user's own package entry on the disabled
+  /// NodeWright, and disturbs the rollout of the active one.
   private static List<Transcript> loop(LiveCluster cluster, String own) {
     String[] add = {
       "update-state", QUIET, own, "1.0.0", "config", "complete", "-l", "pool=gpu", "--add", "-y"
@@ -107,7 +105,7 @@ class TwoPeopleTest {
     return ran;
   }
 
-  /// The last that each of the two did was to add their entry on all nodes.
+  /// Each user's last command added their entry to every node, so both entries must be present.
   private static void nothingIsLost(LiveCluster cluster) {
     for (Node node : cluster.client().nodes().list().getItems()) {
       NodeState state = NodeStates.read(text(node, QUIET));

@@ -40,8 +40,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The condition, the event, the metric and `explain` name the same cause. Each case has its own
-/// nodes, and all run during the two minutes that the operator allows a Job to get a pod.
+/// Checks that the condition, the event, the metric and `explain` report the same wait reason. Each
+/// case has its own nodes, so all can run during the two minutes that the operator waits for a
+/// Job's pod to be created.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

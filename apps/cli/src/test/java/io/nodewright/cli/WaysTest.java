@@ -17,8 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The ways to a server that a kubeconfig names: through proxies, and merged from several files
-/// (contract 07 §3).
+/// Connecting through proxies, and merging several kubeconfig files.
 class WaysTest {
 
   private static final String SERVER = "http://api.example:6443";
@@ -48,7 +47,7 @@ class WaysTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("proxies")
-  @DisplayName("a proxy-url leads to the server, whose name the proxy looks up")
+  @DisplayName("proxy-url is used, and the proxy resolves the server's name")
   void proxied(String scheme, String asked) throws IOException {
     Transcript ran = run(Map.of(), file("a", SERVER, scheme + proxy.address()));
     assertEquals(0, ran.code(), ran::err);
@@ -70,7 +69,7 @@ class WaysTest {
   }
 
   @Test
-  @DisplayName("a proxy that is away or none at all is one line that names it")
+  @DisplayName("an unreachable or invalid proxy produces a one-line error")
   void noProxy() throws IOException {
     Transcript away = run(Map.of(), file("a", SERVER, "http://" + RefusingPort.ADDRESS));
     assertEquals(1, away.code());
@@ -89,14 +88,14 @@ class WaysTest {
   }
 
   @Test
-  @DisplayName("of several files the first one's entry counts, and its current context")
+  @DisplayName("with several kubeconfig files, the first entry and the first current-context win")
   void merged() throws IOException {
     String other = Files.writeString(folder.resolve("empty"), "").toString();
     String first = file("a", cluster.address(), "");
     String second = file("b", "http://" + RefusingPort.ADDRESS, "");
     Transcript ran = run(Map.of(), String.join(File.pathSeparator, other, "/none", first, second));
     assertEquals(0, ran.code(), ran::err);
-    // No cluster is meant by accident: a context that is gone is not replaced by the next file's.
+    // A missing context must not fall back to the next file's, which could be the wrong cluster.
     String lost = folder.resolve("lost").toString();
     Files.writeString(Path.of(lost), "{\"current-context\":\"gone\"}");
     Transcript gone = run(Map.of(), lost + File.pathSeparator + first);

@@ -14,13 +14,13 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Patterns, tables, help and completion: what needs no cluster.
+/// Argument parsing, node patterns, table layout and help, none of which needs a cluster.
 class WordsTest {
 
   private static final Map<String, String> NOWHERE = Map.of("HOME", "/nonexistent");
 
   @Test
-  @DisplayName("a pattern matches whole names, an exact name first; look-around is refused")
+  @DisplayName("a pattern matches whole names, an exact name takes precedence, and lookaround is rejected")
   void patterns() {
     Set<String> nodes = new TreeSet<>(Set.of("worker-1", "worker-10", "gpu1", "gpu2"));
     assertEquals(Set.of("worker-1"), new NodePatterns(List.of("worker-1")).choose(nodes).names());
@@ -38,7 +38,7 @@ class WordsTest {
 
   @Test
   @DisplayName(
-      "cells are padded to the widest, two spaces apart, none at a line's end; - for empty")
+      "columns are aligned two spaces apart, without trailing spaces, and an empty cell is a dash")
   void table() {
     Table table = new Table(List.of("A", "LONG", "B"));
     table.add(List.of("wide cell", "", "x"));
@@ -53,7 +53,7 @@ class WordsTest {
   }
 
   @Test
-  @DisplayName("a flag's value before the command may be the name of a command")
+  @DisplayName("a flag value may be the name of a command")
   void valueLikeACommand() {
     for (String value : List.of("node", "version", "package", "list")) {
       Transcript ran = Transcript.of(NOWHERE, "-n", value, "version", "--client-only");
@@ -66,7 +66,7 @@ class WordsTest {
   }
 
   @Test
-  @DisplayName("short flags take their value attached and stand together, as in kubectl")
+  @DisplayName("short flags can be combined and take an attached value, as in kubectl")
   void shortFlags() {
     Transcript apart = Transcript.of(NOWHERE, "version", "--client-only", "-o", "json", "-v");
     assertTrue(apart.out().startsWith("{"), apart::err);
@@ -75,7 +75,7 @@ class WordsTest {
   }
 
   @Test
-  @DisplayName("a name that is empty, as by a variable that is not set, is no name for all")
+  @DisplayName("an empty argument, as from an unset shell variable, is rejected")
   void emptyName() {
     for (String command : List.of("resume", "reset", "explain", "wait")) {
       Transcript ran = Transcript.of(NOWHERE, command, "");
@@ -91,8 +91,7 @@ class WordsTest {
 
   @Test
   @DisplayName(
-      "every command of the contract has its flags in its help, an example, and help equals"
-          + " --help")
+      "each command's help lists its flags and an example, and help equals --help")
   void help() {
     Map<String, List<String>> flags =
         Map.ofEntries(
@@ -143,7 +142,7 @@ class WordsTest {
   }
 
   @Test
-  @DisplayName("wrong words are one line, the usage line, and exit 1")
+  @DisplayName("an invalid command line prints an error and the usage line, and exits 1")
   void wrongWords() {
     Transcript unknown = Transcript.of(NOWHERE, "frobnicate");
     assertEquals(1, unknown.code());
@@ -162,7 +161,7 @@ class WordsTest {
   }
 
   @Test
-  @DisplayName("help and wrong words are those of the golden files")
+  @DisplayName("help and usage errors match the golden files")
   void golden() {
     GoldenText help = new GoldenText();
     for (String command :

@@ -1,5 +1,4 @@
-/// Tests of the plugin: the borders of the module, its pure parts, and the real program against a
-/// real API server.
+/// Tests of the plugin, against fake API servers, real API servers and full sandbox clusters.
 @NullMarked
 package io.nodewright.cli;
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `package build`.
+/// The `package build` command.
 @Command(
     name = "build",
     description = {
@@ -63,7 +63,6 @@ public final class BuildCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  /// A command at that desk.
   public BuildCommand(Desk desk) {
     this.desk = desk;
   }
@@ -106,7 +105,7 @@ public final class BuildCommand implements Callable<Integer> {
     return named.text();
   }
 
-  /// What a node would refuse is not worth an image.
+  /// Fails on validation errors, so that no image is built for a package that would fail on a node.
   private static void refuseBroken(String folder, Path merged) throws IOException {
     List<Issue> errors =
         Lint.of(merged).stream().filter(issue -> issue.level() == Issue.Level.ERROR).toList();

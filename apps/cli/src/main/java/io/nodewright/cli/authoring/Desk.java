@@ -17,13 +17,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
-/// What an author's command has around it.
+/// The console, global flags and environment that the package authoring commands share.
 ///
-/// @param console the streams
-/// @param format the output form that is asked for
-/// @param dryRun whether nothing is to be written
-/// @param attended whether somebody sits there who can be asked
-/// @param environment of the process
+/// @param format the value of `--output`
+/// @param attended whether a terminal is attached, so that the user can be prompted
 public record Desk(
     Console console,
     Supplier<Format> format,
@@ -35,9 +32,9 @@ public record Desk(
     environment = Map.copyOf(environment);
   }
 
-  /// Checks the number of arguments.
+  /// Returns the arguments if there are exactly `count`.
   ///
-  /// @throws UsageFailure when it is another
+  /// @throws UsageFailure otherwise
   static List<String> exactly(List<String> arguments, int count) {
     if (arguments.size() != count) {
       throw new UsageFailure(
@@ -46,12 +43,12 @@ public record Desk(
     return arguments;
   }
 
-  /// Prints a document in the form asked for.
+  /// Prints JSON or YAML, as selected by `--output`.
   void document(JsonNode document) {
     Documents.print(console, format.get(), document);
   }
 
-  /// One line about what went wrong with files.
+  /// Converts an I/O error to a one-line message.
   public static Failure failure(IOException e) {
     String text = String.valueOf(e.getMessage());
     return switch (e) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `package diff`.
+/// The `package diff` command.
 @Command(
     name = "diff",
     description = "Compare the steps, files and config keys of two package versions.",
@@ -32,7 +32,6 @@ public final class DiffCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  /// A command at that desk.
   public DiffCommand(Desk desk) {
     this.desk = desk;
   }

@@ -4,10 +4,9 @@ import io.nodewright.cli.console.Failure;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// An image's name with its tag.
+/// An image name with its tag.
 ///
-/// @param repository registry, path and name
-/// @param tag the tag
+/// @param repository everything before the tag: registry, path and name
 record ImageName(String repository, String tag) {
 
   private static final Pattern FORM =
@@ -15,9 +14,9 @@ record ImageName(String repository, String tag) {
           "(?<repository>[A-Za-z0-9][A-Za-z0-9._-]*(:[0-9]+)?(/[a-z0-9]+([._-]+[a-z0-9]+)*)*)"
               + ":(?<tag>[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})");
 
-  /// Reads `REGISTRY/PATH/NAME:TAG`, or without a registry.
+  /// Parses `REGISTRY/PATH/NAME:TAG`; the registry and path are optional.
   ///
-  /// @throws Failure when it is none
+  /// @throws Failure if the text is malformed
   static ImageName parse(String text) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
@@ -32,9 +31,9 @@ record ImageName(String repository, String tag) {
     return repository + ":" + tag;
   }
 
-  /// What is in front of the last slash.
+  /// The registry host and path: everything before the last slash.
   ///
-  /// @throws Failure when there is none
+  /// @throws Failure if the name has no registry
   String registry() {
     int slash = repository.lastIndexOf('/');
     if (slash < 0) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `package init`.
+/// The `package init` command.
 @Command(
     name = "init",
     description = {
@@ -62,7 +62,6 @@ public final class InitCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  /// A command at that desk.
   public InitCommand(Desk desk) {
     this.desk = desk;
   }

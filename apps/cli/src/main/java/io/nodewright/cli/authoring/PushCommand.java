@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `package push`.
+/// The `package push` command.
 @Command(
     name = "push",
     description = {
@@ -46,7 +46,6 @@ public final class PushCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  /// A command at that desk.
   public PushCommand(Desk desk) {
     this.desk = desk;
   }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `package run`.
+/// The `package run` command.
 @Command(
     name = "run",
     description = {
@@ -57,7 +57,6 @@ public final class TryCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  /// A command at that desk.
   public TryCommand(Desk desk) {
     this.desk = desk;
   }
@@ -115,7 +114,7 @@ public final class TryCommand implements Callable<Integer> {
     }
   }
 
-  /// Somebody has lost patience: the host is ended with all that runs on it, and removed.
+  /// Shutdown hook for Ctrl-C: kills the temporary host's processes and deletes its directory.
   private void removeOnInterrupt(WorkFolder at, AtomicBoolean removed) {
     if (!removed.compareAndSet(false, true)) {
       return;

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import picocli.CommandLine.Option;
 
-/// What a package is tried with, as flags.
+/// The flags of `package run` that describe what to test.
 final class TryFlags {
 
   private static final int CONFIG_MAP_BYTES = 1 << 20;
@@ -94,8 +94,8 @@ final class TryFlags {
     PackageFolder load(Path folder) throws IOException;
   }
 
-  /// @throws IllegalArgumentException naming a flag's value that will not do
-  /// @throws IOException when a file cannot be read
+  /// @throws IllegalArgumentException if a flag has an invalid value
+  /// @throws IOException if a file cannot be read
   TrialPlan plan(Path folder, Loader loader) throws IOException {
     PackageFolder tried = loader.load(folder);
     for (String stage : stages) {

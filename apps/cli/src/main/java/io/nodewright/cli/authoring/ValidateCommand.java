@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `package validate`.
+/// The `package validate` command.
 @Command(
     name = "validate",
     description = {
@@ -45,7 +45,6 @@ public final class ValidateCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  /// A command at that desk.
   public ValidateCommand(Desk desk) {
     this.desk = desk;
   }

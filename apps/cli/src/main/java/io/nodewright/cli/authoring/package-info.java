@@ -1,5 +1,5 @@
-/// `kubectl nodewright package …` for people who write packages: what the module `packages`
-/// decides, on a command line. Nothing here reaches for a cluster.
+/// The `kubectl nodewright package` commands for package authors. They are a command-line front end
+/// to the `packages` module and never contact a cluster.
 @NullMarked
 package io.nodewright.cli.authoring;
 

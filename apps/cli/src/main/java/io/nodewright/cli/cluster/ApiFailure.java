@@ -2,7 +2,7 @@ package io.nodewright.cli.cluster;
 
 import io.nodewright.cli.console.Failure;
 
-/// The API server did not do what was asked, or did not answer.
+/// An API request that was rejected or got no response.
 public final class ApiFailure extends Failure {
 
   private static final long serialVersionUID = 1L;
@@ -18,27 +18,26 @@ public final class ApiFailure extends Failure {
     return new ApiFailure(UNANSWERED, message);
   }
 
-  /// Whether the server cannot make sense of the question.
+  /// Whether the response was 400 Bad Request.
   boolean malformed() {
     return code == 400;
   }
 
-  /// Whether there is no such object.
   public boolean notFound() {
     return code == 404;
   }
 
-  /// Whether the object is not any more as it was read.
+  /// Whether the response was 409 Conflict: the object has changed since it was read.
   public boolean conflict() {
     return code == 409;
   }
 
-  /// Whether the caller may not.
   public boolean forbidden() {
     return code == 403;
   }
 
-  /// Whether what to go on from is too old, so that one has to list again.
+  /// Whether the response was 410 Gone: the resourceVersion or continue token is too old, so the
+  /// caller must list again.
   public boolean expired() {
     return code == 410;
   }

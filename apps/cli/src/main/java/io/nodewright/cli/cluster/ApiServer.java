@@ -31,24 +31,21 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Requests to the API server, each as one call. Reads and patches alone: there is no way here to
-/// create, replace or delete.
+/// A minimal client for the Kubernetes API. It can only read, patch and make dry runs; it cannot
+/// create, replace or delete objects.
 public final class ApiServer implements Lister, AutoCloseable {
 
-  /// The content type of a merge patch.
   private static final String MERGE = "application/merge-patch+json";
 
-  /// A list of which each object comes with its metadata alone.
+  /// The `Accept` header that requests only the metadata of each object in a list.
   private static final String METADATA =
       "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 
   /// Longer log lines are wrapped, to bound memory.
   private static final int LOG_LINE = 1 << 20;
 
-  /// Objects of one page of a list.
   private static final int PAGE = 500;
 
-  /// Who writes, in `managedFields`.
   private static final String MANAGER = "kubectl-nodewright";
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -70,11 +67,11 @@ public final class ApiServer implements Lister, AutoCloseable {
     this.http = http;
   }
 
-  /// Opens a connection; nothing is sent yet, but a credential plugin may have run.
+  /// Creates a client. No request is sent yet, but a credential plugin may be run.
   ///
-  /// @param bound of one request
-  /// @param detail hears what `--verbose` shows
-  /// @throws Failure when there is no usable kubeconfig
+  /// @param bound the timeout of each request
+  /// @param detail receives the lines that `--verbose` shows
+  /// @throws Failure if there is no usable kubeconfig
   public static ApiServer connect(
       Target target,
       String userAgent,
@@ -93,21 +90,21 @@ public final class ApiServer implements Lister, AutoCloseable {
     }
   }
 
-  /// Reads something.
+  /// Sends a GET request and returns the response body.
   ///
-  /// @param path below the server's address, with its query
+  /// @param path the URL path, including any query
   public byte[] get(String path) {
     return answer(ask(path));
   }
 
-  /// Asks for something whose answer is taken later.
+  /// Sends a GET request without waiting for the response.
   ///
-  /// @param path below the server's address, with its query
+  /// @param path the URL path, including any query
   Asked ask(String path) {
     return ask(request(path).build(), "GET " + path);
   }
 
-  /// Takes the answer to a request.
+  /// Waits for the response and returns its body.
   byte[] answer(Asked asked) {
     HttpResponse<byte[]> answer = await(asked.coming, asked.what);
     byte[] body = answer.body() == null ? new byte[0] : answer.body();
@@ -117,12 +114,12 @@ public final class ApiServer implements Lister, AutoCloseable {
     return body;
   }
 
-  /// A request that is on its way.
+  /// A request in flight.
   ///
-  /// @param what it asks for, as errors name it
+  /// @param what the method and path, for error messages
   record Asked(CompletableFuture<HttpResponse<byte[]>> coming, String what) {}
 
-  /// Reads a small object.
+  /// Sends a GET request and parses the whole response as JSON.
   public JsonNode json(String path) {
     byte[] answer = get(path);
     try {
@@ -134,12 +131,12 @@ public final class ApiServer implements Lister, AutoCloseable {
     }
   }
 
-  /// Reads an object or a list of a kind.
+  /// Sends a GET request and deserializes the response as `kind`.
   public <T> T object(String path, Class<T> kind) {
     return typed(get(path), kind);
   }
 
-  /// Reads a text as an object of a kind.
+  /// Deserializes a response body as `kind`.
   public <T> T typed(byte[] text, Class<T> kind) {
     T read = serialization().unmarshal(new String(text, StandardCharsets.UTF_8), kind);
     if (read == null) {
@@ -168,9 +165,9 @@ public final class ApiServer implements Lister, AutoCloseable {
     return views;
   }
 
-  /// Reads a list by pages, an item at a time.
+  /// Lists a collection page by page, and passes each item to `each`.
   ///
-  /// @param path with the query that selects, without a limit
+  /// @param path may include selectors, but not `limit`
   public void items(String path, Consumer<JsonNode> each) {
     String next = "";
     do {
@@ -180,7 +177,7 @@ public final class ApiServer implements Lister, AutoCloseable {
     } while (!next.isEmpty());
   }
 
-  /// The same, as objects of the list's kind.
+  /// Lists a collection page by page, and passes each item to `each` as a typed object.
   public <T extends HasMetadata> void items(
       String path, Class<? extends KubernetesResourceList<T>> kind, Consumer<? super T> each) {
     String next = "";
@@ -192,9 +189,9 @@ public final class ApiServer implements Lister, AutoCloseable {
     } while (!next.isEmpty());
   }
 
-  /// Reads the names of a list's objects by pages; of each object only its metadata is sent.
+  /// Lists the names in a collection, requesting only each object's metadata.
   ///
-  /// @param path without a limit
+  /// @param path must not include `limit`
   void names(String path, Consumer<String> each) {
     String next = "";
     do {
@@ -208,7 +205,7 @@ public final class ApiServer implements Lister, AutoCloseable {
 
   /// The path of one page of a list.
   ///
-  /// @param next where the page before said to go on; empty for the first
+  /// @param next the previous page's continue token; empty for the first page
   static String page(String path, String next) {
     return path
         + (path.contains("?") ? "&" : "?")
@@ -217,8 +214,8 @@ public final class ApiServer implements Lister, AutoCloseable {
         + (next.isEmpty() ? "" : "&continue=" + encoded(next));
   }
 
-  /// Merges a patch into an object. Where it names a `resourceVersion`, an object that has another
-  /// by now is not changed: [ApiFailure#conflict()].
+  /// Sends a JSON merge patch. If the patch has a `resourceVersion` that is outdated, it fails with
+  /// [ApiFailure#conflict()].
   public byte[] merge(String path, JsonNode patch) {
     String body = JSON.writeValueAsString(patch);
     detail.accept("PATCH " + path + " " + body);
@@ -255,9 +252,7 @@ public final class ApiServer implements Lister, AutoCloseable {
     return new Admitted(object, WarningHeaders.texts(asked.coming.join().headers("Warning")));
   }
 
-  /// Reads lines as they come, until they end or `more` says no.
-  ///
-  /// @param more takes a line and says whether it wants another
+  /// Streams a response line by line, until it ends or `more` returns false.
   public void lines(String path, Predicate<String> more) {
     LineFeed feed = new LineFeed(Integer.MAX_VALUE, LineFeed.NO_TIMEOUT);
     read(await(started(path, feed), "GET " + path), feed, more);
@@ -285,8 +280,9 @@ public final class ApiServer implements Lister, AutoCloseable {
     read(await(started(path, feed), "GET " + path), feed, more);
   }
 
-  /// The same where the server begins its answer with the first line, which may be long in coming:
-  /// there is no bound. Whoever waits for it may be interrupted.
+  /// Streams a followed log line by line, without any timeout: the server sends its response
+  /// headers only with the first line, which can take arbitrarily long. Interrupt the thread to
+  /// stop waiting.
   void linesWhenever(String path, Predicate<String> more) {
     LineFeed feed = new LineFeed(LOG_LINE, LineFeed.NO_TIMEOUT);
     CompletableFuture<HttpResponse<AsyncBody>> answer = started(path, feed);
@@ -326,7 +322,7 @@ public final class ApiServer implements Lister, AutoCloseable {
     }
   }
 
-  /// Encodes a value of a query.
+  /// URL-encodes a query value or path segment.
   public static String encoded(String value) {
     return URLEncoder.encode(value, StandardCharsets.UTF_8);
   }
@@ -336,7 +332,6 @@ public final class ApiServer implements Lister, AutoCloseable {
     return found.context();
   }
 
-  /// The server's address.
   public String address() {
     return found.server();
   }
@@ -376,7 +371,7 @@ public final class ApiServer implements Lister, AutoCloseable {
   private ApiFailure unreachable(ExecutionException e) {
     Throwable cause = Connection.deepest(e);
     if (cause instanceof Failure failure) {
-      return ApiFailure.unanswered(failure.line()); // of the credentials
+      return ApiFailure.unanswered(failure.line()); // thrown while obtaining credentials
     }
 
     String why =
@@ -409,7 +404,7 @@ public final class ApiServer implements Lister, AutoCloseable {
     return new ApiFailure(code, message.isEmpty() ? "the API server returned " + code : message);
   }
 
-  /// A proxy between us and the API server answers with something else than a Status.
+  /// The message of a Status response; empty for any other body, such as a proxy's error page.
   private static String message(byte[] body) {
     try {
       String message = JSON.readTree(body).path("message").stringValue("");

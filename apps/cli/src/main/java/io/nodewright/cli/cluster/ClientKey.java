@@ -23,18 +23,19 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 
-/// The client certificate of a kubeconfig. The library reads no EC key in PKCS#8, which is what
-/// `openssl genpkey` writes, and for every EC key loads a whole second provider of algorithms,
-/// which is a fifth of a short command's time.
+/// Loads a kubeconfig's client certificate and key. fabric8 cannot read EC keys in PKCS#8, which
+/// `openssl genpkey` writes. For any EC key it also loads a second security provider, which takes a
+/// fifth of a short command's run time.
 final class ClientKey {
 
   private static final char[] NO_PASSWORD = {};
 
   private ClientKey() {}
 
-  /// Gives the client what the kubeconfig has, and takes it out of there.
+  /// Returns an HTTP client builder with the TLS keys and CAs of `config`, and clears them from
+  /// `config` so that fabric8 does not load them again.
   ///
-  /// @throws IOException or GeneralSecurityException when key or certificate cannot be used
+  /// @throws IOException or GeneralSecurityException if the key or certificate is unusable
   static HttpClient.Builder with(Config config, HttpClient.Factory transport)
       throws IOException, GeneralSecurityException {
     KeyManager[] keys = managers(config);
@@ -61,7 +62,8 @@ final class ClientKey {
         InputStream certificates =
             CertUtils.getInputStreamFromDataOrFile(
                 config.getClientCertData(), config.getClientCertFile())) {
-      // In memory alone; PKCS12 derives a key from the password, ten thousand rounds of a hash.
+      // The store exists only in memory. JKS avoids the 10,000 hash rounds of PKCS12's key
+      // derivation.
       KeyStore store = KeyStore.getInstance("JKS");
       store.load(null, NO_PASSWORD);
       store.setKeyEntry(
@@ -78,7 +80,7 @@ final class ClientKey {
     }
   }
 
-  /// A file of an EC key may begin with the parameters of its curve.
+  /// Skips other PEM blocks, because an EC key file may begin with the curve parameters.
   private static PrivateKey privateKey(Reader text) throws IOException, GeneralSecurityException {
     try (PEMParser pem = new PEMParser(text)) {
       for (Object found = pem.readObject(); found != null; found = pem.readObject()) {
@@ -93,8 +95,8 @@ final class ClientKey {
     throw new IOException("the client key is not an unencrypted private key in PEM");
   }
 
-  /// Java knows algorithms by their object identifiers too; under other names it asks all providers
-  /// that there are.
+  /// Looks up the algorithm by its OID, which Java's own providers know. An unknown name would make
+  /// Java load every provider.
   private static PrivateKey privateKey(PrivateKeyInfo info)
       throws IOException, GeneralSecurityException {
     return KeyFactory.getInstance(info.getPrivateKeyAlgorithm().getAlgorithm().getId())

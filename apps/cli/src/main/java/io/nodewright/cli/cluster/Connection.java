@@ -25,16 +25,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Finds the cluster and the credentials as kubectl does: `--kubeconfig`, the files of
-/// `KUBECONFIG`, the one at home, the service account of the Pod. Nothing else in the environment
-/// says which cluster is meant: the library by itself would take `KUBERNETES_MASTER` for more than
-/// the kubeconfig.
+/// Finds the cluster and credentials in kubectl's order: `--kubeconfig`, the files in `KUBECONFIG`,
+/// `~/.kube/config`, then the pod's ServiceAccount. Unlike fabric8, it does not let
+/// `KUBERNETES_MASTER` override the kubeconfig.
 final class Connection {
 
   private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
-  /// Where distributions of Linux, and macOS, keep them: the places in which Go looks, in its
-  /// order.
+  /// The system CA bundles of Linux distributions and macOS, in the order in which Go searches
+  /// them.
   private static final List<String> AUTHORITIES =
       List.of(
           "/etc/ssl/certs/ca-certificates.crt",
@@ -51,15 +50,14 @@ final class Connection {
 
   private Connection() {}
 
-  /// How to reach a cluster.
+  /// The settings for connecting to a cluster.
   ///
-  /// @param config for the library
-  /// @param context its name
-  /// @param server its address, as the kubeconfig has it
+  /// @param context the name of the kubeconfig context
+  /// @param server the API server's URL
   record Found(Config config, String context, String server, Transport transport) {}
 
-  /// @param bound of one request
-  /// @throws Failure that says which file or context is missing or unusable
+  /// @param bound the timeout of each request
+  /// @throws Failure if a kubeconfig file or the context is missing or unusable
   static Found find(Target target, String userAgent, Duration bound, Map<String, String> env) {
     List<File> files = files(target, env);
     Config config = Config.empty();
@@ -93,7 +91,7 @@ final class Connection {
     List<File> files = new ArrayList<>();
     for (String name : names) {
       File file = new File(name);
-      // kubectl skips those that are not there, and nothing is in an empty one
+      // Like kubectl, skip missing and empty files.
       if (!name.isEmpty() && file.exists() && !(file.isFile() && file.length() == 0)) {
         files.add(file);
       }
@@ -169,8 +167,8 @@ final class Connection {
     }
   }
 
-  /// The authorities that all programs of this computer believe, an employer's too. Java has a list
-  /// of its own.
+  /// The path of the system CA bundle, or null. Unlike Java's own trust store, it includes CAs that
+  /// were added to this machine, such as a company's.
   static @Nullable String authorities(Map<String, String> env) {
     String named = env.getOrDefault("SSL_CERT_FILE", "");
     return Stream.concat(Stream.of(named), AUTHORITIES.stream())
@@ -195,10 +193,10 @@ final class Connection {
     }
   }
 
-  /// As kubectl: what can be read from the file is stronger than a `token` beside it, and a
-  /// relative path begins at the kubeconfig.
+  /// The user's bearer token. As in kubectl, a readable `tokenFile` takes precedence over `token`,
+  /// and its path is relative to the kubeconfig.
   ///
-  /// @return empty when the user has none
+  /// @return empty if the user has no token
   private static String token(Kubeconfig.Entry<AuthInfo> user) {
     String beside = Objects.requireNonNullElse(user.value().getToken(), "");
     String named = Objects.requireNonNullElse(user.value().getTokenFile(), "");
@@ -231,14 +229,13 @@ final class Connection {
         return address;
       }
     } catch (IllegalArgumentException e) {
-      // said below
+      // reported by the throw below
     }
     throw new Failure(
         "cluster \"%s\": \"%s\" is not the address of a server; expected one like https://host:port"
             .formatted(cluster.name(), text));
   }
 
-  /// What it all began with.
   static Throwable deepest(Throwable e) {
     Throwable deepest = e;
     for (Throwable next = e.getCause(); next != null; next = next.getCause()) {
@@ -260,7 +257,8 @@ final class Connection {
     return end < 0 ? text : text.substring(0, end);
   }
 
-  /// The proxy that leads to `server`: the one `named` by the kubeconfig, else the environment's.
+  /// The proxy for `server`: the kubeconfig's `proxy-url` if it is set, otherwise the one in the
+  /// environment.
   static Optional<URI> proxy(URI server, String named, Map<String, String> env) {
     try {
       return ProxyRules.of(server, named, env);

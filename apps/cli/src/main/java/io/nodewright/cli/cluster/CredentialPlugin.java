@@ -24,14 +24,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The program that a kubeconfig names for credentials (`exec`), run as kubectl runs it: without a
-/// shell, told in its environment what is wanted, and with stderr for what it says to the person.
-/// The library's own way takes a warning there for the answer, and goes on without credentials.
+/// Runs a kubeconfig's `exec` credential plugin as kubectl does: without a shell, with the request
+/// in `KUBERNETES_EXEC_INFO`, and with stderr passed through to the user. fabric8's own
+/// implementation mistakes a warning on stderr for the response, and then continues without
+/// credentials.
 final class CredentialPlugin implements OAuthTokenProvider {
 
   private static final JsonMapper JSON = new JsonMapper();
 
-  /// So long before its end a token is not used any more.
+  /// A token is renewed this long before it expires.
   private static final Duration EARLY = Duration.ofSeconds(10);
 
   private final String user;
@@ -40,7 +41,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
   private final Cluster cluster;
   private @Nullable Credentials last;
 
-  /// @param kubeconfig where it is named: a relative path begins there
+  /// @param kubeconfig the file that names the plugin; relative paths are resolved against it
   CredentialPlugin(String user, ExecConfig exec, File kubeconfig, Cluster cluster) {
     this.user = user;
     this.exec = exec;
@@ -48,17 +49,13 @@ final class CredentialPlugin implements OAuthTokenProvider {
     this.cluster = cluster;
   }
 
-  /// What it answered.
-  ///
-  /// @param token empty when it gave a certificate
-  /// @param certificate in PEM; empty when it gave a token
-  /// @param key of the certificate, in PEM
-  /// @param until when they hold
+  /// The plugin's response: either a token, or a certificate and its key in PEM. Unused parts are
+  /// empty.
   record Credentials(String token, String certificate, String key, Instant until) {}
 
-  /// The credentials; the program runs when there are none that hold.
+  /// Returns the cached credentials, or runs the plugin if they are missing or about to expire.
   ///
-  /// @throws Failure that says why there are none
+  /// @throws Failure if the plugin fails
   synchronized Credentials credentials() {
     Credentials known = last;
     if (known == null || Instant.now().isAfter(known.until().minus(EARLY))) {
@@ -150,7 +147,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
       return Base64.getEncoder()
           .encodeToString(Files.readAllBytes(kubeconfig.resolveSibling(file)));
     } catch (IOException e) {
-      return null; // the connection says it
+      return null; // reported when the connection loads the CA
     }
   }
 
@@ -185,7 +182,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
     try {
       return text.isEmpty() ? Instant.MAX : Instant.parse(text);
     } catch (DateTimeParseException e) {
-      return Instant.MAX; // the server knows
+      return Instant.MAX; // the API server still enforces expiry
     }
   }
 

@@ -5,23 +5,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/// An operator's Deployment.
+/// The operator's Deployment.
 ///
-/// @param namespace where it is
-/// @param version of the operator; empty when nothing tells
-/// @param environment of its container, the values that stand there
+/// @param version the operator's version; empty if unknown
+/// @param environment the container's environment variables; those set by `valueFrom` are empty
 public record Deployed(String namespace, String version, SortedMap<String, String> environment) {
 
   private static final String MARK_ONE = "RUNTIME_REQUIRED_TAINT";
   private static final String MARK_TWO = "COPY_DIR_ROOT";
 
-  /// Copies the environment.
   public Deployed {
     environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
   }
 
-  /// Whether a Deployment with the label of controller managers is an operator of ours: by name, or
-  /// by two variables of its container, which nobody else has.
+  /// Whether a controller-manager Deployment is this operator. It is recognized by its name labels,
+  /// or by two environment variables that are unique to it.
   static boolean isOurs(JsonNode deployment) {
     JsonNode labels = deployment.path("metadata").path("labels");
     return ourName(labels.path("app.kubernetes.io/part-of").stringValue(""))
@@ -85,7 +83,7 @@ public record Deployed(String namespace, String version, SortedMap<String, Strin
     return one && two;
   }
 
-  /// The container with our variables; the first one where none has them.
+  /// The container that has the operator's environment variables, or else the first container.
   private static JsonNode operatorContainer(JsonNode deployment) {
     for (JsonNode container : containers(deployment)) {
       if (marks(container)) {

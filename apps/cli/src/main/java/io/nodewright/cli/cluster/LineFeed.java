@@ -11,9 +11,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/// Cuts what comes over a connection into lines, and keeps them for the thread that reads them: one
-/// of the connection's own must not do that, for no other answer comes over that connection while
-/// it waits for one.
+/// Splits a streamed response into lines and queues them for the reading thread. The HTTP client's
+/// own thread must not process them: while it is blocked, no other response on the connection is
+/// delivered.
 final class LineFeed implements AsyncBody.Consumer<List<ByteBuffer>> {
 
   static final Duration NO_TIMEOUT = Duration.ofMillis(Long.MAX_VALUE);
@@ -56,7 +56,7 @@ final class LineFeed implements AsyncBody.Consumer<List<ByteBuffer>> {
     pieces.add(new Resume(body));
   }
 
-  /// Nothing more comes. The last line may have no end.
+  /// Marks the end of the response, after queueing any unterminated last line.
   void end() {
     if (begun.size() > 0) {
       line();
@@ -64,9 +64,9 @@ final class LineFeed implements AsyncBody.Consumer<List<ByteBuffer>> {
     pieces.add(new End());
   }
 
-  /// Hands over each line as it comes, until `more` says no or they end.
+  /// Passes each line to `more` as it arrives, until `more` returns false or the response ends.
   ///
-  /// @return whether they ended
+  /// @return whether the response ended
   boolean each(Predicate<String> more) throws InterruptedException {
     while (true) {
       switch (pieces.poll(timeout.toMillis(), TimeUnit.MILLISECONDS)) {

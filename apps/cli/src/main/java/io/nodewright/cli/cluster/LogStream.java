@@ -16,12 +16,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
-/// Prints logs of containers, one after the other or as they come.
+/// Prints container logs, either one after another or interleaved as they are written.
 public final class LogStream {
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
-  /// So often is looked before a stream without a pod is given up.
+  /// How many polls a deleted pod's log stays open, so that its last lines can arrive.
   private static final int LAST_LINES = 4;
 
   private final ApiServer api;
@@ -29,7 +29,7 @@ public final class LogStream {
   private final int tail;
   private volatile boolean incomplete;
 
-  /// @param tail lines of each container; -1 for all
+  /// @param tail the number of lines to show per container; -1 for all
   public LogStream(ApiServer api, Console console, int tail) {
     this.api = api;
     this.console = console;
@@ -37,13 +37,13 @@ public final class LogStream {
   }
 
   private record Stream(PodOfPackage pod, StepContainer container) {
-    /// A restart in place begins another log under the same names.
+    /// Includes the restart count, because a restarted container begins a new log.
     String key() {
       return pod.uid() + "/" + container.name() + "/" + container.restarts();
     }
   }
 
-  /// A stream that is read by a thread of its own.
+  /// A log that is being followed on its own thread.
   private static final class Following {
     private final Stream stream;
     private final Future<?> reading;
@@ -54,7 +54,7 @@ public final class LogStream {
       this.reading = reading;
     }
 
-    /// Whether its pod has been gone for so long that what it has printed has arrived.
+    /// Whether the log is still open although its pod has been gone for several polls.
     private boolean orphaned(Set<String> pods) {
       looksWithoutPod = pods.contains(stream.pod().uid()) ? 0 : looksWithoutPod + 1;
       return looksWithoutPod > LAST_LINES && !reading.isDone();
@@ -66,7 +66,7 @@ public final class LogStream {
     return incomplete;
   }
 
-  /// All that was printed until now.
+  /// Prints the logs as they are now.
   public void print(List<PodOfPackage> pods) {
     List<Stream> streams = begun(pods);
     troubles(pods, new HashSet<>());
@@ -85,14 +85,14 @@ public final class LogStream {
     }
   }
 
-  /// What was printed and what is, until no Job of the package is unfinished.
+  /// Prints the logs and follows them until the package has no unfinished Job.
   public void follow(PackagePods pods, PackagePods.Wanted wanted) {
     Map<String, Following> known = new HashMap<>();
     Set<String> told = new HashSet<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
         while (true) {
-          boolean unfinished = pods.running(wanted); // before the pods: none is missed then
+          boolean unfinished = pods.running(wanted); // checked first, so no pod is missed
           List<PodOfPackage> found = pods.find(wanted);
           boolean prefixed = shown(found) > 1;
           troubles(found, told);
@@ -110,14 +110,14 @@ public final class LogStream {
           Thread.sleep(LOOK_AGAIN);
         }
       } finally {
-        threads.shutdownNow(); // a quiet stream would be waited for after an error
+        threads.shutdownNow(); // otherwise close() would wait for idle logs
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /// A node that is lost ends no stream.
+  /// Cancels the logs of deleted pods. If a node is lost, its log streams never end by themselves.
   private static void giveUp(Collection<Following> known, List<PodOfPackage> found) {
     Set<String> pods = found.stream().map(PodOfPackage::uid).collect(Collectors.toSet());
     for (Following each : known) {
@@ -172,7 +172,7 @@ public final class LogStream {
     }
   }
 
-  /// A pod may go while it is read.
+  /// Only a warning, because a pod can be deleted while its log is being read.
   private void lost(Stream stream, ApiFailure e) {
     console.warning(
         "%s/%s [%s]: %s"

@@ -2,7 +2,7 @@ package io.nodewright.cli.cluster;
 
 import java.util.function.Consumer;
 
-/// A page of a list of nodes, as it came.
+/// One page of a node list. Its nodes are parsed on demand.
 final class NodePage {
 
   private final byte[] text;
@@ -15,22 +15,21 @@ final class NodePage {
     this.version = version;
   }
 
-  /// Reads what goes with the page, and of the nodes nothing yet.
+  /// Parses only the list metadata.
   static NodePage of(byte[] text) {
     return NodeReader.page(text);
   }
 
-  /// Where to go on; empty on the last page.
+  /// The continue token; empty on the last page.
   String next() {
     return next;
   }
 
-  /// Version of the list.
+  /// The list's resourceVersion.
   String version() {
     return version;
   }
 
-  /// Reads its nodes.
   void each(Consumer<SeenNode> reader) {
     NodeReader.items(text, reader);
   }

@@ -10,8 +10,8 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Reads nodes from JSON, and of each only what commands need: a page of 500 nodes is two
-/// megabytes, most of it about images and addresses.
+/// Parses only the Node fields that commands need. A page of 500 nodes is 2 MB of JSON, most of it
+/// images and addresses.
 final class NodeReader {
 
   private static final JsonFactory JSON = new JsonFactory();
@@ -31,7 +31,7 @@ final class NodeReader {
     }
   }
 
-  /// What goes with a page; it stands before the nodes, so that little is read.
+  /// Parses the list metadata. It precedes the items, so little of the page is read.
   static NodePage page(byte[] text) {
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
       json.nextToken();
@@ -48,7 +48,6 @@ final class NodeReader {
     return new NodePage(text, "", "");
   }
 
-  /// The nodes of a page.
   static void items(byte[] text, Consumer<SeenNode> each) {
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
       json.nextToken();

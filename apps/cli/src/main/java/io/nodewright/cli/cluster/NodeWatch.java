@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Follows the nodes of a cluster from a list on.
+/// Watches nodes, starting from the result of a list.
 public final class NodeWatch {
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -20,7 +20,6 @@ public final class NodeWatch {
   private String version;
   private boolean stale;
 
-  /// @param from the list
   public NodeWatch(ApiServer api, Nodes.Listed from) {
     this.api = api;
     this.selector = from.selector();
@@ -28,7 +27,8 @@ public final class NodeWatch {
     this.version = from.version();
   }
 
-  /// Tells of all nodes whenever one of them has changed in what commands need; without end.
+  /// Passes all nodes to the listener whenever one is added or deleted, or its labels, NodeWright
+  /// annotations or cordon change. Runs until the thread is interrupted.
   public void follow(Consumer<Collection<SeenNode>> news) {
     while (!Thread.currentThread().isInterrupted()) {
       if (stale) {
@@ -48,7 +48,7 @@ public final class NodeWatch {
     JsonNode object = event.path("object");
     String type = event.path("type").stringValue("");
     if (type.equals("ERROR")) {
-      stale = true; // too old to go on from
+      stale = true; // the resourceVersion has expired, so list again
       return false;
     }
     version = object.path("metadata").path("resourceVersion").stringValue(version);
@@ -65,7 +65,7 @@ public final class NodeWatch {
     return true;
   }
 
-  /// A heartbeat is no news.
+  /// Ignores the resourceVersion, which also changes with every heartbeat.
   private static boolean differs(SeenNode old, SeenNode now) {
     return old.unschedulable() != now.unschedulable()
         || !old.labels().equals(now.labels())

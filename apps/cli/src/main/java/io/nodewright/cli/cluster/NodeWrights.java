@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Reads and patches of NodeWrights.
+/// Reads and patches NodeWrights.
 public final class NodeWrights {
 
   private static final String PATH = "/apis/" + Keys.GROUP_VERSION + "/nodewrights";
@@ -23,28 +23,25 @@ public final class NodeWrights {
 
   private final ApiServer api;
 
-  /// @param api the cluster
   public NodeWrights(ApiServer api) {
     this.api = api;
   }
 
-  /// What a look for a NodeWright came to.
+  /// The result of looking up a NodeWright by name.
   public sealed interface Look {
-    /// It is there.
     record Found(NodeWrightView view) implements Look {}
 
-    /// There is none of that name.
     record Gone() implements Look {}
 
-    /// It could not be read.
+    /// The request failed.
     ///
-    /// @param why the API server's words
+    /// @param why the error message
     record Unreadable(String why) implements Look {}
   }
 
-  /// The NodeWright of that name.
+  /// Reads a NodeWright.
   ///
-  /// @throws Failure when there is none
+  /// @throws Failure if it does not exist
   public NodeWrightView get(String name) {
     return find(name).orElseThrow(() -> missing(name));
   }
@@ -53,7 +50,6 @@ public final class NodeWrights {
     return new Failure("nodewright \"" + name + "\" not found");
   }
 
-  /// The NodeWright of that name, if there is one.
   public Optional<NodeWrightView> find(String name) {
     try {
       return Optional.of(
@@ -66,7 +62,7 @@ public final class NodeWrights {
     }
   }
 
-  /// The NodeWright of that name, or why it is not known.
+  /// Reads a NodeWright, and returns an API error as a value instead of throwing it.
   public Look look(String name) {
     try {
       return find(name).<Look>map(Look.Found::new).orElseGet(Look.Gone::new);
@@ -75,12 +71,12 @@ public final class NodeWrights {
     }
   }
 
-  /// The status of a NodeWright as it is stored, and the version of the object.
+  /// A NodeWright's status as raw JSON, with the resourceVersion at which it was read.
   public record Stored(JsonNode status, String resourceVersion) {}
 
-  /// The status of that NodeWright as it is stored.
+  /// Reads a NodeWright's raw status.
   ///
-  /// @throws Failure when there is none
+  /// @throws Failure if the NodeWright does not exist
   public Stored stored(String name) {
     try {
       JsonNode whole = api.json(PATH + "/" + ApiServer.encoded(name));
@@ -91,23 +87,21 @@ public final class NodeWrights {
     }
   }
 
-  /// The status alone.
   public JsonNode status(String name) {
     return stored(name).status();
   }
 
-  /// Tells the names of all.
+  /// Passes the name of every NodeWright to `each`.
   public void names(Consumer<String> each) {
     api.names(PATH, each);
   }
 
-  /// Tells the names of that NodeWright's packages.
+  /// Passes the name of every package in the NodeWright to `each`.
   public void packages(String name, Consumer<String> each) {
     JsonNode whole = api.json(PATH + "/" + ApiServer.encoded(name));
     whole.path("spec").path("packages").propertyNames().forEach(each);
   }
 
-  /// All of them.
   public SortedMap<String, NodeWrightView> list() {
     SortedMap<String, NodeWrightView> all = new TreeMap<>();
     api.items(
@@ -123,21 +117,20 @@ public final class NodeWrights {
     return all;
   }
 
-  /// Sets an annotation; last write wins, for it is one key.
+  /// Sets an annotation. The patch changes a single key, so it needs no resourceVersion.
   public void annotate(String name, String key, String value) {
     ObjectNode patch = Documents.object();
     patch.putObject("metadata").putObject("annotations").put(key, value);
     merge(PATH + "/" + ApiServer.encoded(name), name, patch);
   }
 
-  /// Removes an annotation.
   public void unannotate(String name, String key) {
     ObjectNode patch = Documents.object();
     patch.putObject("metadata").putObject("annotations").putNull(key);
     merge(PATH + "/" + ApiServer.encoded(name), name, patch);
   }
 
-  /// Merges a patch into the status.
+  /// Sends a merge patch to the status subresource.
   public void mergeStatus(String name, JsonNode patch) {
     merge(PATH + "/" + ApiServer.encoded(name) + "/status", name, patch);
   }

@@ -15,38 +15,34 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Reads and patches of nodes.
+/// Reads and patches Nodes.
 public final class Nodes {
 
   private static final String PATH = "/api/v1/nodes";
 
   private final ApiServer api;
 
-  /// @param api the cluster
   public Nodes(ApiServer api) {
     this.api = api;
   }
 
-  /// A list of nodes at one time.
+  /// The result of listing nodes.
   ///
-  /// @param byName the nodes
-  /// @param version of the list, to watch from
+  /// @param version the list's resourceVersion, from which a watch can start
   /// @param selector the label selector that was applied; empty for none
   public record Listed(SortedMap<String, SeenNode> byName, String version, String selector) {
-    /// Wraps the map.
     public Listed {
       byName = Collections.unmodifiableSortedMap(byName);
     }
   }
 
-  /// All nodes, by pages.
   public Listed list() {
     return list("");
   }
 
-  /// The nodes that a label selector selects, in its usual written form; all for an empty one.
+  /// Lists the nodes that match a label selector; an empty selector matches all.
   ///
-  /// @throws Failure that names the selector when it is none
+  /// @throws Failure if the selector is invalid
   public Listed list(String selector) {
     try {
       return read(selector);
@@ -66,7 +62,7 @@ public final class Nodes {
       NodePage page = NodePage.of(api.answer(coming));
       boolean last = page.next().isEmpty();
       if (!last) {
-        // The server makes the next page while this one is read.
+        // Fetch the next page while this one is being parsed.
         coming = api.ask(ApiServer.page(path, page.next()));
       }
       page.each(node -> nodes.put(node.name(), node));
@@ -76,12 +72,11 @@ public final class Nodes {
     }
   }
 
-  /// Tells the names of all nodes.
+  /// Passes the name of every node to `each`.
   public void names(Consumer<String> each) {
     api.names(PATH, each);
   }
 
-  /// The node of that name, if there is one.
   public Optional<SeenNode> find(String name) {
     try {
       return Optional.of(NodeReader.one(api.get(path(name))));
@@ -93,7 +88,7 @@ public final class Nodes {
     }
   }
 
-  /// Merges a patch into a node. One that removes a cordon annotation must name a resource version.
+  /// Sends a merge patch. A patch that removes a cordon annotation must include a resourceVersion.
   public SeenNode merge(String name, JsonNode patch) {
     JsonNode complete = patch.deepCopy();
     for (var annotation : patch.at("/metadata/annotations").properties()) {
@@ -104,8 +99,9 @@ public final class Nodes {
     return NodeReader.one(api.merge(path(name), complete));
   }
 
-  /// Drops an earlier operator's claim on the cordon in the same write as its annotation. The claim
-  /// would otherwise look foreign, and NodeWrights that share the cordon would never lift it.
+  /// Removes an earlier operator's `managedFields` entry for the cordon in the same write as the
+  /// cordon annotation. Otherwise the cordon would seem to belong to someone else, and other
+  /// NodeWrights that share it would never uncordon the node.
   private void disownCordon(String name, String annotation, ObjectNode metadata) {
     byte[] stored = api.get(path(name));
     JsonNode node = JsonMapper.shared().readTree(stored);

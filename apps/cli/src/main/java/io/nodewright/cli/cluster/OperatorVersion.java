@@ -2,17 +2,16 @@ package io.nodewright.cli.cluster;
 
 import io.nodewright.engine.lifecycle.Version;
 
-/// Versions of operators as text.
+/// Parses and compares operator version strings.
 public final class OperatorVersion {
 
   private OperatorVersion() {}
 
-  /// Whether a text is a version.
   public static boolean isVersion(String text) {
     return Version.parse(text).isPresent();
   }
 
-  /// The version with its `v`; empty when the text is none.
+  /// The version with a leading `v`; empty if the text is not a version.
   public static String shown(String text) {
     if (!isVersion(text)) {
       return "";
@@ -20,7 +19,7 @@ public final class OperatorVersion {
     return text.startsWith("v") ? text : "v" + text;
   }
 
-  /// Whether one is lower than another; both are versions.
+  /// Whether `left` is older than `right`. Both must be valid versions.
   public static boolean lower(String left, String right) {
     return Version.lower(left, right);
   }

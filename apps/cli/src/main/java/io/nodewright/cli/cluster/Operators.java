@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// Where the operator is. Looked for when first asked, once.
+/// Finds the operator's namespace and Deployment on first use, and caches the result.
 public final class Operators {
 
   private static final String DEFAULT = "nodewright";
@@ -21,7 +21,7 @@ public final class Operators {
   private final String given;
   private @Nullable Found found;
 
-  /// @param given value of `--namespace`; empty when it was not given
+  /// @param given the value of `--namespace`; empty if it was not set
   public Operators(ApiServer api, Console console, String given) {
     this.api = api;
     this.console = console;
@@ -30,17 +30,17 @@ public final class Operators {
 
   private record Found(String namespace, List<Deployed> deployments) {}
 
-  /// The namespace that it works in, found or supposed.
+  /// The operator's namespace; `--namespace` or the default if no Deployment is found.
   public String namespace() {
     return found().namespace();
   }
 
-  /// Its Deployment, if there is one that can be read.
+  /// The operator's Deployment; empty if it is not found or access is forbidden.
   public Optional<Deployed> deployment() {
     return found().deployments().stream().findFirst();
   }
 
-  /// Its Deployment.
+  /// The operator's Deployment.
   ///
   /// @throws Failure if it is not found or cannot be read
   public Deployed required() {
@@ -48,7 +48,7 @@ public final class Operators {
     if (!known.deployments().isEmpty()) {
       return known.deployments().getFirst();
     }
-    in(known.namespace()); // says why, when it may not be read
+    in(known.namespace()); // throws the RBAC error, if that was the cause
     throw new Failure("no operator deployment found in namespace \"" + known.namespace() + "\"");
   }
 
@@ -89,7 +89,7 @@ public final class Operators {
     try {
       all.addAll(list("/apis/apps/v1/deployments"));
     } catch (ApiFailure e) {
-      console.detail("cannot list Deployments in other namespaces: " + e.line()); // 3a
+      console.detail("cannot list Deployments in other namespaces: " + e.line());
     }
     TreeMap<String, Deployed> byNamespace = new TreeMap<>();
     all.forEach(each -> byNamespace.putIfAbsent(each.namespace(), each));
@@ -105,7 +105,7 @@ public final class Operators {
     return new Found(first, List.of(byNamespace.firstEntry().getValue()));
   }
 
-  /// What may not be read counts as not there.
+  /// Treats a namespace in which listing is forbidden as empty.
   private List<Deployed> readableIn(String namespace) {
     try {
       return in(namespace);

@@ -20,25 +20,25 @@ public final class PackagePods {
   private final String namespace;
   private final boolean everyContainer;
 
-  /// @param namespace of the operator
-  /// @param everyContainer whether those that run no step are shown too
+  /// @param namespace the operator's namespace
+  /// @param everyContainer whether to also show containers that run no step
   public PackagePods(ApiServer api, String namespace, boolean everyContainer) {
     this.api = api;
     this.namespace = namespace;
     this.everyContainer = everyContainer;
   }
 
-  /// Which attempts.
+  /// Which attempts (pods) of each node to include.
   public enum Attempts {
     ALL,
     FIRST_FAILED,
     LAST_FAILED
   }
 
-  /// What is looked for.
+  /// Selects the pods of a package.
   ///
-  /// @param node empty for all
-  /// @param stage empty for all
+  /// @param node empty for all nodes
+  /// @param stage empty for all stages
   public record Wanted(
       String nodeWright, String packageName, String node, String stage, Attempts attempts) {}
 
@@ -51,23 +51,21 @@ public final class PackagePods {
       String started,
       boolean failed,
       List<StepContainer> containers) {
-    /// Copies the containers.
     public PodOfPackage {
       containers = List.copyOf(containers);
     }
   }
 
-  /// A container that runs a step, or one that a step waits for.
+  /// A container of a package pod.
   ///
-  /// @param begun whether it has printed, or may have
-  /// @param shown whether its log is asked for
-  /// @param restarts in place, each with a log of its own
-  /// @param trouble why nothing is seen of it, as `has not started: ImagePullBackOff`; empty when
-  ///   its log tells, or when it only has its turn to wait for
+  /// @param begun whether it has started, and so may have a log
+  /// @param shown whether its log is to be printed
+  /// @param trouble a problem that no printed log reveals, such as `has not started:
+  ///   ImagePullBackOff`; empty if there is none
   public record StepContainer(
       String name, boolean begun, boolean shown, int restarts, String trouble) {}
 
-  /// The pods, by node, then start.
+  /// The matching pods, sorted by node and then by start time.
   public List<PodOfPackage> find(Wanted wanted) {
     String field =
         wanted.node().isEmpty()
@@ -88,7 +86,7 @@ public final class PackagePods {
     return of(wanted.attempts(), pods);
   }
 
-  /// Whether a Job of it is unfinished.
+  /// Whether any matching Job is unfinished.
   public boolean running(Wanted wanted) {
     for (JsonNode job :
         api.json("/apis/batch/v1/namespaces/" + namespace + "/jobs?" + labels(wanted))
@@ -144,7 +142,7 @@ public final class PackagePods {
         + ApiServer.encoded(Keys.NAME + "=" + Names.labelValue(wanted.nodeWright()) + stage);
   }
 
-  /// By the identity that it carries; by its label where there is none.
+  /// Matches on the package annotation, or on the package label if the annotation is missing.
   private static boolean belongs(JsonNode object, String packageName) {
     JsonNode metadata = object.path("metadata");
     Optional<PackageIdentity> identity =
@@ -153,7 +151,7 @@ public final class PackagePods {
       return identity.get().ref().name().equals(packageName);
     }
     String label = metadata.path("labels").path(Keys.PACKAGE).stringValue("");
-    return label.startsWith(packageName + "-") // and not grub-extra for grub
+    return label.startsWith(packageName + "-") // so that "grub" does not match "grub-extra"
         && OperatorVersion.isVersion(label.substring(packageName.length() + 1));
   }
 
@@ -183,7 +181,7 @@ public final class PackagePods {
         containers);
   }
 
-  /// @param first whether no other has to end before it
+  /// @param first whether it is the pod's first init container
   private static StepContainer container(
       String name, boolean shown, boolean first, JsonNode statuses) {
     for (JsonNode status : statuses) {
@@ -204,15 +202,16 @@ public final class PackagePods {
     return new StepContainer(name, false, shown, 0, "");
   }
 
-  /// `PodInitializing` tells of the first one that it is being started, of the others only that it
-  /// is not their turn.
+  /// `PodInitializing` is reported only for the first container. For later ones it just means that
+  /// an earlier container is still running.
   private static String notStarted(JsonNode state, boolean first) {
     String reason = state.path("waiting").path("reason").stringValue("");
     boolean turn = reason.isEmpty() || (reason.equals("PodInitializing") && !first);
     return turn ? "" : "has not started: " + reason;
   }
 
-  /// Of one whose log is not shown: no step starts after it, and nothing else would say why.
+  /// Describes the failure of a container whose log is hidden. Without this, nothing would explain
+  /// why the following steps do not start.
   private static String failed(JsonNode state) {
     String waits = state.path("waiting").path("reason").stringValue("");
     if (!waits.isEmpty()) {

@@ -4,14 +4,14 @@ import io.nodewright.api.Keys;
 import io.nodewright.cli.console.Failure;
 import tools.jackson.databind.JsonNode;
 
-/// Looks whether the cluster serves our group.
+/// Checks that the cluster serves the NodeWright API group.
 public final class Preflight {
 
   private Preflight() {}
 
-  /// Passes, or says why not.
+  /// Runs the check.
   ///
-  /// @throws Failure if the API is not served or cannot be reached
+  /// @throws Failure if the API group is not served or the cluster is unreachable
   public static void check(ApiServer api) {
     boolean ours = false;
     boolean legacy = false;

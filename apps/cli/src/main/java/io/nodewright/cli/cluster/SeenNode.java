@@ -11,13 +11,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// A node as commands need it.
+/// The fields of a Node that commands need.
 ///
-/// @param name its name
-/// @param resourceVersion its version, for conditional writes
-/// @param unschedulable `spec.unschedulable`, whoever set it
-/// @param labels all of them
-/// @param annotations those under our prefix
+/// @param unschedulable `spec.unschedulable`, regardless of who set it
+/// @param annotations only those with the NodeWright prefix
 public record SeenNode(
     String name,
     String resourceVersion,
@@ -27,29 +24,28 @@ public record SeenNode(
 
   private static final String STATE = Keys.nodeState("");
 
-  /// Copies the maps.
   public SeenNode {
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
   }
 
-  /// Whether it carries a state map of that NodeWright, readable or not.
+  /// Whether the node has a state annotation for this NodeWright, even a malformed one.
   public boolean remembers(String nodeWright) {
     return annotations.containsKey(Keys.nodeState(nodeWright));
   }
 
-  /// What it remembers of that NodeWright's packages.
+  /// The state of this NodeWright's packages on the node.
   public NodeState state(String nodeWright) {
     String text = annotations.get(Keys.nodeState(nodeWright));
     return text == null ? NodeState.EMPTY : NodeStates.read(text);
   }
 
-  /// Its part in that NodeWright's rollout.
+  /// The parsed rollout annotation for this NodeWright: node order, batch and last handled boot.
   public RolloutRecord rollout(String nodeWright) {
     return RolloutRecords.read(annotations.getOrDefault(Keys.rollout(nodeWright), "{}"));
   }
 
-  /// The NodeWrights of which it has a state map.
+  /// The names of the NodeWrights for which the node has a state annotation.
   public SortedSet<String> remembered() {
     SortedSet<String> names = new TreeSet<>();
     for (String key : annotations.tailMap(STATE).keySet()) {
@@ -61,12 +57,12 @@ public record SeenNode(
     return names;
   }
 
-  /// Whether the label `ignore` is exactly `true`.
+  /// Whether the `ignore` label is exactly `true`.
   public boolean ignored() {
     return Keys.ignored(labels);
   }
 
-  /// Whether its cordon is to outlast the runtime-required taint.
+  /// Whether the node is marked to stay cordoned after the runtime-required taint is removed.
   public boolean persistentCordon() {
     return annotations.containsKey(Keys.RUNTIME_REQUIRED_CORDON);
   }

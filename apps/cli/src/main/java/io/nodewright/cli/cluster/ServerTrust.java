@@ -12,13 +12,13 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/// Whom to believe to be the API server. Where the kubeconfig names authorities, these and nobody
-/// else, as kubectl does; the library would add all that Java knows, and read them twice.
+/// Decides which CAs to trust for the API server. As in kubectl, a CA in the kubeconfig is the only
+/// one trusted. fabric8 would add Java's default CAs, and load them twice.
 final class ServerTrust {
 
   private ServerTrust() {}
 
-  /// @throws IOException or GeneralSecurityException when the authorities cannot be read
+  /// @throws IOException or GeneralSecurityException if the CA certificates cannot be read
   static TrustManager[] of(Config config) throws IOException, GeneralSecurityException {
     boolean named = config.getCaCertData() != null || config.getCaCertFile() != null;
     return named && !config.isTrustCerts() ? authorities(config) : SSLUtils.trustManagers(config);
@@ -26,7 +26,7 @@ final class ServerTrust {
 
   private static TrustManager[] authorities(Config config)
       throws IOException, GeneralSecurityException {
-    KeyStore store = KeyStore.getInstance("JKS"); // in memory alone
+    KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);
     try (InputStream text =
         CertUtils.getInputStreamFromDataOrFile(config.getCaCertData(), config.getCaCertFile())) {

@@ -3,17 +3,17 @@ package io.nodewright.cli.cluster;
 import io.nodewright.cli.console.Console;
 import io.nodewright.cli.console.Failure;
 
-/// Refuses commands that an older operator would ignore.
+/// Rejects commands that the installed operator is too old to honor.
 public final class VersionGate {
 
   private VersionGate() {}
 
-  /// Passes, warns or refuses.
+  /// Fails if the operator is too old, and warns if its version is unknown.
   ///
-  /// @param command as the user has named it
-  /// @param lowest operator that honours it
-  /// @param stamped version that the operator has left on the NodeWright; empty for none
-  /// @param operators asked only when nothing is stamped
+  /// @param command the command's name, for messages
+  /// @param lowest the oldest operator version that supports the command
+  /// @param stamped the NodeWright's operator version annotation; empty if absent
+  /// @param operators consulted only if that annotation has no version
   public static void check(
       String command, String lowest, String stamped, Operators operators, Console console) {
     String version = OperatorVersion.shown(stamped);
@@ -29,7 +29,7 @@ public final class VersionGate {
     }
   }
 
-  /// A Deployment that is missing or cannot be read tells nothing.
+  /// The version from the operator's Deployment; empty if that is missing or unreadable.
   private static String deployed(Operators operators, Console console) {
     try {
       return operators.deployment().map(Deployed::version).orElse("");

@@ -31,12 +31,12 @@ public final class WatchCache implements AutoCloseable {
     return revision.get();
   }
 
-  /// Begins a group of lists.
+  /// Returns a lister that tracks the errors of its own list calls.
   public Read read() {
     return new Read();
   }
 
-  /// Lists that return the last known items instead of failing, and record what went wrong.
+  /// A lister that returns the last known items instead of failing, and records the errors.
   public final class Read implements Lister, AutoCloseable {
     private final Instant started = Instant.now();
     private final Map<String, ApiFailure> failures = new ConcurrentSkipListMap<>();
@@ -76,7 +76,7 @@ public final class WatchCache implements AutoCloseable {
       return complete;
     }
 
-    /// Stops the watches that no recent read has used.
+    /// Stops the watches that have not been used recently.
     @Override
     public void close() {
       watches.forEach(

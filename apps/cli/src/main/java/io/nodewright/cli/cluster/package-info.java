@@ -1,5 +1,5 @@
-/// The way to the API server with the caller's own credentials: connection, requests, preflight,
-/// where the operator is and which version it has.
+/// Access to the API server with the user's own credentials: kubeconfig loading, requests, watches,
+/// and discovery of the operator's namespace and version.
 @NullMarked
 package io.nodewright.cli.cluster;
 

@@ -2,7 +2,6 @@ package io.nodewright.cli.command;
 
 import picocli.CommandLine.Option;
 
-/// `--abandon-uninstall`.
 final class AbandonFlag {
 
   @Option(

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 
-/// The commands of `package` that are for people who write packages.
+/// The `package` subcommands for package authors.
 final class Authoring {
 
   private Authoring() {}
 
-  /// Each under its name, made when it is called for.
+  /// Factories for the commands, by name.
   static Map<String, Supplier<Object>> commands(Session session) {
     Desk desk =
         new Desk(

@@ -6,14 +6,14 @@ import io.nodewright.cli.edit.BatchReset;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Writes of batch states: conditional, worked out anew after a conflict.
+/// Resets a NodeWright's batch state with optimistic concurrency, retrying on conflict.
 final class BatchWrites {
 
   private static final int TRIES = 5;
 
   private BatchWrites() {}
 
-  /// What would be written.
+  /// Describes the reset for a dry run.
   static String plan(String name, BatchReset batches) {
     List<String> compartments = batches.compartments();
     return "nodewright \"%s\": reset %s"
@@ -25,14 +25,14 @@ final class BatchWrites {
                     .formatted(counted(compartments), String.join(", ", compartments)));
   }
 
-  /// Such as `2 compartments`.
+  /// Formats a count, such as `2 compartments`.
   static String counted(List<String> compartments) {
     return compartments.size() + (compartments.size() == 1 ? " compartment" : " compartments");
   }
 
-  /// Starts the batches over.
+  /// Resets the batch state.
   ///
-  /// @param order whether the order of nodes starts over too
+  /// @param order whether to reset the node order too
   static void write(NodeWrights nodeWrights, String name, boolean order) {
     for (int attempt = 1; ; attempt++) {
       NodeWrights.Stored stored = nodeWrights.stored(name);

@@ -5,17 +5,17 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/// Which build of the plugin this is.
+/// The plugin's build metadata.
 ///
-/// @param version with its `v`
-/// @param commit short id of the sources
-/// @param date day of the build
+/// @param version with a leading `v`
+/// @param commit the abbreviated Git commit
+/// @param date the commit's date, as `YYYY-MM-DD`
 public record BuildInfo(String version, String commit, String date) {
 
   private static final String RESOURCE = "/io/nodewright/cli/build.properties";
   private static final int DAY = "0000-00-00".length();
 
-  /// Reads what the build has left.
+  /// Reads `build.properties` from the jar.
   public static BuildInfo read() {
     Properties properties = new Properties();
     try (InputStream in = BuildInfo.class.getResourceAsStream(RESOURCE)) {
@@ -33,7 +33,7 @@ public record BuildInfo(String version, String commit, String date) {
         date.substring(0, Math.min(DAY, date.length())));
   }
 
-  /// As `version` shows it.
+  /// Formats it for the `version` command.
   public String shown() {
     return "%s (commit %s, built %s)".formatted(version, commit, date);
   }

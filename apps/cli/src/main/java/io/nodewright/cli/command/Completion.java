@@ -17,15 +17,15 @@ import java.util.TreeSet;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// What may follow a begun command line: a line for each word, then `:4`, which tells kubectl that
-/// file names are none of them, or `:0` where they are. Its words are no arguments yet: half a flag
-/// is not a wrong one.
+/// Answers a shell's completion request in kubectl's protocol: one candidate per line, then `:4` to
+/// disable file name completion or `:0` to allow it. The words are not parsed by picocli, which
+/// would reject a partly typed flag.
 final class Completion {
 
-  /// What a shell says before the words.
+  /// The hidden first argument that marks a completion request.
   static final String WORD = "__complete";
 
-  /// The commands that take folders.
+  /// The commands that take paths as arguments.
   private static final Set<String> AUTHORING =
       Set.of("package validate", "package run", "package build", "package push", "package diff");
 
@@ -35,25 +35,25 @@ final class Completion {
   private final List<String> begun;
   private final String last;
 
-  /// @param name of the program
-  /// @param words as far as they are typed; the last one may be half a word, or empty
+  /// @param name the program name
+  /// @param words the command line so far; the last word may be partial or empty
   Completion(Session session, String name, List<String> words) {
     this.console = session.console();
     List<String> apart = new ArrayList<>(words.isEmpty() ? List.of("") : words);
     String half = apart.removeLast();
     int equals = half.startsWith("-") ? half.indexOf('=') : -1;
-    if (equals > 0) { // of --flag=value the shells complete the value alone
+    if (equals > 0) { // For --flag=value, shells complete only the value.
       apart.add(half.substring(0, equals));
       half = half.substring(equals + 1);
     }
     this.begun = List.copyOf(apart);
     this.last = half;
-    // Once a command is typed in full, the others are not what may follow.
+    // Once the first word is complete, only that command needs to be built.
     this.root = Tree.of(session, name, begun.isEmpty() ? List.of() : begun.subList(0, 1));
     this.live = new LiveNames(session);
   }
 
-  /// Prints the words.
+  /// Prints the candidates and the final directive.
   void print() {
     for (String candidate : new TreeSet<>(candidates())) {
       if (candidate.startsWith(last)) {
@@ -63,7 +63,7 @@ final class Completion {
     console.result(files() ? ":0" : ":4");
   }
 
-  /// Whether the name of a file or folder may follow.
+  /// Whether the shell should also complete file names.
   private boolean files() {
     return AUTHORING.contains(Typed.read(root, begun).path()) && !last.startsWith("-");
   }
@@ -161,13 +161,13 @@ final class Completion {
         : live.names((api, each) -> new NodeWrights(api).packages(nodeWright, each));
   }
 
-  /// A begun command line.
+  /// A partly typed command line.
   ///
-  /// @param command the command that it names
-  /// @param path its name
-  /// @param positions its arguments
-  /// @param values of its flags
-  /// @param flag whose value comes next; empty when none
+  /// @param command the innermost command named so far
+  /// @param path that command's full name, such as `node status`
+  /// @param positions the positional arguments
+  /// @param values the flag values, by flag name
+  /// @param flag the flag whose value comes next; empty if none
   private record Typed(
       CommandLine command,
       String path,

@@ -2,7 +2,7 @@ package io.nodewright.cli.command;
 
 import picocli.CommandLine.Option;
 
-/// `--confirm`, `-y`: skips the question, not the preview.
+/// `--confirm`, `-y`: skips the confirmation prompt.
 final class ConfirmFlag {
 
   @Option(

@@ -10,7 +10,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `dashboard`: a live page of all rollouts.
 @Command(
     name = "dashboard",
     description = {

@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// `events`: what has happened to a node or a NodeWright.
 @Command(
     name = "events",
     aliases = "history",
@@ -79,7 +78,7 @@ final class EventsCommand implements Callable<Integer> {
         ToldEvents.read(session.api(), name).stream()
             .filter(event -> ResourceKind.NODE.prefixes(event.object()) ? node : nodeWright)
             .toList();
-    // Events outlive their object, so a name that has any is known.
+    // Events outlive their object, so a name that has events is accepted even if it was deleted.
     if (name.isEmpty()
         || !events.isEmpty()
         || (nodeWright && session.nodeWrights().find(name).isPresent())

@@ -20,7 +20,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `explain`: why a NodeWright or a node is where it is.
 @Command(
     name = "explain",
     description = {
@@ -88,12 +87,13 @@ final class ExplainCommand implements Callable<Integer> {
     return Session.exactly(arguments, 1).getFirst();
   }
 
-  /// Without an operator nothing moves, whatever is explained below.
+  /// The operator's Deployment, or null. Prints a note if there is none, since no rollout can
+  /// progress.
   private @Nullable Deployed operator() {
     try {
       return session.operators().required();
     } catch (ApiFailure e) {
-      session.console().detail(e.line()); // there may be one
+      session.console().detail(e.line()); // the operator may still exist
     } catch (Failure e) {
       session.console().note(e.line() + "; rollouts cannot progress without the operator");
     }

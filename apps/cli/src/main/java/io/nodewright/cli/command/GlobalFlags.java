@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 
-/// The flags of every command, before or after its name.
+/// The flags that every command accepts, before or after the command name.
 final class GlobalFlags {
 
   @Option(

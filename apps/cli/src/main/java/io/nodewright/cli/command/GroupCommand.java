@@ -5,12 +5,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/// A group of commands: alone it shows its help.
+/// Parent commands that only group subcommands.
 final class GroupCommand {
 
   private GroupCommand() {}
 
-  /// `node`.
   @Command(
       name = "node",
       description = "Inspect, reset and ignore nodes.",
@@ -27,7 +26,6 @@ final class GroupCommand {
     }
   }
 
-  /// `package`.
   @Command(
       name = "package",
       description = "Inspect, rerun and develop packages.",
@@ -45,7 +43,6 @@ final class GroupCommand {
     }
   }
 
-  /// `deployment-policy`.
   @Command(
       name = "deployment-policy",
       aliases = "dp",
@@ -63,7 +60,6 @@ final class GroupCommand {
     }
   }
 
-  /// `maintenance-policy`.
   @Command(
       name = "maintenance-policy",
       description = "Override a MaintenancePolicy in an emergency.",
@@ -80,7 +76,6 @@ final class GroupCommand {
     }
   }
 
-  /// `lifecycle`.
   @Command(
       name = "lifecycle",
       description = "Same as the top-level verbs: pause, resume, disable, enable.",
@@ -97,7 +92,7 @@ final class GroupCommand {
     }
   }
 
-  /// Shows help.
+  /// A command that prints its help when it is run without a subcommand.
   abstract static class Shown implements Callable<Integer> {
     private final Session session;
     @Spec private CommandSpec spec;

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `node ignore`, `node unignore`.
+/// The `node ignore` and `node unignore` commands.
 abstract class IgnoreCommand implements Callable<Integer> {
 
   private final Session session;
@@ -30,7 +30,6 @@ abstract class IgnoreCommand implements Callable<Integer> {
     this.change = change;
   }
 
-  /// `node ignore`.
   @Command(
       name = "ignore",
       description = {"Exclude nodes from all rollouts. Running Jobs finish and cordons remain."},
@@ -47,7 +46,6 @@ abstract class IgnoreCommand implements Callable<Integer> {
     }
   }
 
-  /// `node unignore`.
   @Command(
       name = "unignore",
       description = "Include ignored nodes in rollouts again.",

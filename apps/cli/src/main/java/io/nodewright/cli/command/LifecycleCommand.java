@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `pause`, `resume`, `disable`, `enable`.
+/// The `pause`, `resume`, `disable` and `enable` commands.
 abstract class LifecycleCommand implements Callable<Integer> {
 
   private final Session session;
@@ -25,7 +25,6 @@ abstract class LifecycleCommand implements Callable<Integer> {
     this.verb = verb;
   }
 
-  /// `pause`.
   @Command(
       name = "pause",
       description = {
@@ -46,7 +45,6 @@ abstract class LifecycleCommand implements Callable<Integer> {
     }
   }
 
-  /// `resume`.
   @Command(
       name = "resume",
       description = {
@@ -66,7 +64,6 @@ abstract class LifecycleCommand implements Callable<Integer> {
     }
   }
 
-  /// `disable`.
   @Command(
       name = "disable",
       description = {
@@ -86,7 +83,6 @@ abstract class LifecycleCommand implements Callable<Integer> {
     }
   }
 
-  /// `enable`.
   @Command(
       name = "enable",
       description = {

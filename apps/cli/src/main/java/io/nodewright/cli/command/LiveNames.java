@@ -15,15 +15,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/// Names that the cluster knows, for a shell that waits for them: what has come in time counts, and
-/// a cluster that does not answer is nothing to tell of.
+/// Fetches object names for shell completion. Because the user is waiting, it returns whatever has
+/// arrived in time and ignores errors.
 final class LiveNames {
 
-  /// How long the cluster, or a credential plugin, may let us wait. Only the time in which this
-  /// program has nothing to do counts: on a busy computer its own start alone can take longer.
+  /// How long to wait for the cluster or a credential plugin. Only time in which this process uses
+  /// no CPU counts, because on a busy machine JVM startup alone can take longer.
   private static final Duration PATIENCE = Duration.ofMillis(1800);
 
-  /// How long all of it may take, whoever is slow.
+  /// The wall-clock limit for connecting, and for each query.
   private static final Duration AT_MOST = Duration.ofSeconds(20);
 
   private static final Duration SLICE = Duration.ofMillis(100);
@@ -36,17 +36,17 @@ final class LiveNames {
     this.session = session;
   }
 
-  /// Asks that cluster from now on.
+  /// Sets the connection flags for later queries.
   void of(Target typed) {
     target = typed;
   }
 
-  /// A question to the cluster.
+  /// A request that passes each name it finds to a consumer.
   interface Question {
     void ask(ApiServer api, Consumer<String> each);
   }
 
-  /// The names that answer it, as far as they have come.
+  /// Runs the query and returns the names that arrived in time.
   List<String> names(Question question) {
     Queue<String> come = new ConcurrentLinkedQueue<>();
     Optional<ApiServer> api = inTime(() -> session.connect(target, AT_MOST));
@@ -60,7 +60,7 @@ final class LiveNames {
     return List.copyOf(come);
   }
 
-  /// What comes of it while there is patience; empty when that is nothing.
+  /// Runs `work` in the background; empty if it fails or takes too long.
   private <T> Optional<T> inTime(Callable<T> work) {
     FutureTask<T> task = new FutureTask<>(work);
     if (waited.compareTo(PATIENCE) < 0) {
@@ -85,8 +85,8 @@ final class LiveNames {
     return Optional.empty();
   }
 
-  /// What this process has used, in hundredths of a second; nothing where the platform does not
-  /// tell, so that all time counts as waiting.
+  /// This process's CPU time, at 10 ms resolution. Zero if the platform does not report it, in
+  /// which case all time counts as idle.
   private static Duration cpuTime() {
     return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
   }

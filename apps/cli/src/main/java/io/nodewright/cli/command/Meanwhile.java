@@ -4,19 +4,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
-/// Something that a command needs later, done by another core while this one goes on.
-///
-/// @param <T> what comes of it
+/// Computes a value on another thread while the command continues.
 final class Meanwhile<T> {
 
   private final CompletableFuture<T> coming;
 
-  /// Begins it. The cluster must have been reached before.
+  /// Starts the task. If it uses the session, the session must already be connected.
   Meanwhile(Supplier<T> task) {
     coming = CompletableFuture.supplyAsync(task, work -> Thread.ofPlatform().daemon().start(work));
   }
 
-  /// Waits for it; what it failed with is thrown as it was.
+  /// Waits for the result, and rethrows the task's exception unwrapped.
   T get() {
     try {
       return coming.join();

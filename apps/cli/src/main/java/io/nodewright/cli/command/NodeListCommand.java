@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `node list`.
 @Command(
     name = "list",
     description = "List the nodes that a NodeWright selects or has state on.",

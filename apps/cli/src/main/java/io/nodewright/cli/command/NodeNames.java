@@ -2,14 +2,14 @@ package io.nodewright.cli.command;
 
 import java.util.List;
 
-/// Names of nodes in a sentence.
+/// Formats a list of node names for messages.
 final class NodeNames {
 
   private static final int SHOWN = 20;
 
   private NodeNames() {}
 
-  /// Such as `2 nodes: gpu1, gpu2`.
+  /// Returns text such as `2 nodes: gpu1, gpu2`. Long lists are truncated.
   static String counted(List<String> names) {
     if (names.isEmpty()) {
       return "0 nodes";

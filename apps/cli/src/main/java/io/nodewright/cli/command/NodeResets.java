@@ -8,7 +8,7 @@ import io.nodewright.cli.edit.Report;
 import io.nodewright.cli.edit.UninstallGuard;
 import java.util.List;
 
-/// The part that `reset` and `node reset` share: nodes forget a NodeWright.
+/// Clears a NodeWright's state from nodes. Shared by `reset` and `node reset`.
 final class NodeResets {
 
   private final Session session;
@@ -23,7 +23,7 @@ final class NodeResets {
     this.guard = new UninstallGuard(nodeWright, look, "", "", abandon);
   }
 
-  /// Looks the targets over before anything is written; warnings to show.
+  /// Validates the targets before anything is written, and returns warnings.
   List<String> check(List<SeenNode> targets) {
     List<String> warnings = guard.check(targets);
     return switch (look) {
@@ -39,7 +39,6 @@ final class NodeResets {
     };
   }
 
-  /// Resets them.
   void run(List<SeenNode> targets, NodeChange reset, Report report) {
     NodeWriter.Told telling = session.telling();
     new NodeWriter(session.nodes(), telling, true).run(targets, guard.around(reset), report);

@@ -6,7 +6,7 @@ import io.nodewright.cli.nodes.ResourceKind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// `--nodewright`, and its older name.
+/// `--nodewright` and its deprecated alias `--skyhook`.
 final class NodeWrightFlag {
 
   @Option(
@@ -18,7 +18,7 @@ final class NodeWrightFlag {
   @Option(names = "--skyhook", paramLabel = "<nodewright>", hidden = true)
   private @Nullable String skyhook;
 
-  /// Its value; empty when it was not given.
+  /// The NodeWright's name; empty if the flag was not set.
   String value(Console console) {
     if (skyhook != null) {
       console.say("Flag --skyhook is deprecated, use --nodewright instead");
@@ -30,7 +30,6 @@ final class NodeWrightFlag {
     return nodewright == null ? "" : ResourceKind.NODEWRIGHT.strip(nodewright);
   }
 
-  /// Its value, which has to be given.
   String required(Console console) {
     String value = value(console);
     if (value.isEmpty()) {

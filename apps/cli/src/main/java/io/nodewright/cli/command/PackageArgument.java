@@ -3,10 +3,9 @@ package io.nodewright.cli.command;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.engine.lifecycle.NodeState;
 
-/// `<name>[:<version>]`.
+/// The value of `--package`: `<name>[:<version>]`.
 ///
-/// @param name of the package
-/// @param version of it; empty for all
+/// @param version empty for all versions
 record PackageArgument(String name, String version) {
 
   static PackageArgument parse(String text) {
@@ -19,12 +18,11 @@ record PackageArgument(String name, String version) {
     return new PackageArgument(name, version);
   }
 
-  /// As it was written.
   String shown() {
     return version.isEmpty() ? name : name + ":" + version;
   }
 
-  /// Whether a node has the package in any version, or cannot tell.
+  /// Whether the node state has any version of the package, or is unreadable.
   boolean concerns(NodeState state) {
     return switch (state) {
       case NodeState.Known known ->
@@ -33,7 +31,7 @@ record PackageArgument(String name, String version) {
     };
   }
 
-  /// Whether something goes from that node.
+  /// Whether the node state has an entry that matches the name and version.
   boolean goesFrom(NodeState state) {
     return switch (state) {
       case NodeState.Known known ->

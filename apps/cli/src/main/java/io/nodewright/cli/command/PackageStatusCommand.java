@@ -17,7 +17,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `package status`.
 @Command(
     name = "status",
     description = "Show a package's stage and state on each node.",

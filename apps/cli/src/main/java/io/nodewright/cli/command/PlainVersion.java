@@ -2,8 +2,8 @@ package io.nodewright.cli.command;
 
 import java.util.List;
 
-/// The answer to those who ask for the plugin's version alone: scripts ask it often, and it needs
-/// nothing of the commands, whose making is most of a start.
+/// Prints the plugin's version without building the command tree, which takes most of the startup
+/// time. Scripts request the version often.
 public final class PlainVersion {
 
   private static final List<List<String>> ASKED =
@@ -14,12 +14,11 @@ public final class PlainVersion {
 
   private PlainVersion() {}
 
-  /// Whether these words ask for that and for nothing else.
+  /// Whether the arguments request only the plugin's version.
   public static boolean asked(List<String> words) {
     return ASKED.contains(words);
   }
 
-  /// The line.
   public static String line() {
     return VersionCommand.pluginLine(BuildInfo.read());
   }

@@ -25,7 +25,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `package rerun`.
 @Command(
     name = "rerun",
     description = {
@@ -119,7 +118,7 @@ final class RerunCommand implements Callable<Integer> {
     return report;
   }
 
-  /// What will be done, for whoever is asked.
+  /// The preview lines for the confirmation prompt.
   static List<String> plans(List<SeenNode> targets, NodeChange change) {
     List<String> lines = new ArrayList<>();
     for (SeenNode node : targets) {
@@ -147,7 +146,7 @@ final class RerunCommand implements Callable<Integer> {
     };
   }
 
-  /// Checked before anything is written.
+  /// Fails before the first write if the package is being uninstalled on any target.
   private static void refuseUninstalls(List<SeenNode> targets, NodeChange change) {
     for (SeenNode node : targets) {
       if (change.step(node) instanceof Step.Refuse refuse) {

@@ -27,7 +27,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `reset`.
 @Command(
     name = "reset",
     description = {
@@ -195,7 +194,8 @@ final class ResetCommand implements Callable<Integer> {
     report.batchReset();
   }
 
-  /// What was written to the nodes stays written, and the document tells of it all the same.
+  /// Resets the batch state. If that fails, the report is still printed, because the nodes have
+  /// already been changed.
   private void write(String name, Report report) {
     try {
       BatchWrites.write(session.nodeWrights(), name, true);
@@ -210,7 +210,8 @@ final class ResetCommand implements Callable<Integer> {
     return 1;
   }
 
-  /// One that cannot be read has told no version: the gate goes on to the Deployment's.
+  /// The operator version recorded on the NodeWright. Empty if the NodeWright is missing or
+  /// unreadable, so that the version check falls back to the Deployment.
   private static String stamped(Look look) {
     return switch (look) {
       case Look.Found(NodeWrightView view) -> view.operatorVersion();

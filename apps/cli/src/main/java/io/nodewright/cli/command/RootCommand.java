@@ -7,7 +7,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `kubectl nodewright`.
 @Command(
     name = "kubectl nodewright",
     description = "Inspect and control NodeWright rollouts, and develop packages.",

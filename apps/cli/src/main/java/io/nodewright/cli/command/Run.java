@@ -16,22 +16,22 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// Runs one command line and turns what comes out of it into lines and an exit code: never a stack
-/// trace.
+/// Runs one command line, and converts any exception to an error message and an exit code instead
+/// of a stack trace.
 public final class Run {
 
   private final Session session;
   private final Console console;
   private final String name;
 
-  /// @param name of the program, as help shows it
+  /// @param name the program name to show in help
   public Run(Session session, String name) {
     this.session = session;
     this.console = session.console();
     this.name = name;
   }
 
-  /// The exit code.
+  /// Runs the command line and returns its exit code.
   public int exitCode(List<String> arguments) {
     if (!arguments.isEmpty() && arguments.getFirst().equals(Completion.WORD)) {
       new Completion(session, name, arguments.subList(1, arguments.size())).print();
@@ -109,7 +109,7 @@ public final class Run {
 
   private int usage(String error, CommandLine command) {
     console.error(error);
-    console.say("Usage: " + command.getHelp().synopsis(0).strip()); // Then the usage line
+    console.say("Usage: " + command.getHelp().synopsis(0).strip());
     return 1;
   }
 

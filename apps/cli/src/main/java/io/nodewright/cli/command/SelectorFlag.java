@@ -49,7 +49,7 @@ final class SelectorFlag {
         given() && arguments.isEmpty() ? List.of(".*") : Session.atLeastOne(arguments));
   }
 
-  /// The nodes to write to.
+  /// The nodes to modify.
   ///
   /// @throws Failure if the selector or a pattern matches nothing
   List<SeenNode> targets(Session session, NodePatterns patterns) {

@@ -22,14 +22,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// One run of the program: its streams, its flags, and the cluster, which is reached for when a
-/// command first needs it.
+/// The state of one invocation: the console, the global flags, and the API client, which is created
+/// on first use.
 public final class Session implements AutoCloseable {
 
-  /// Lowest operator that reads the state map in its present form.
+  /// The oldest operator version that reads the current format of the node state annotation.
   static final String STATE_MAP = "v0.7.5";
 
-  /// Lowest operator that honours the annotations and the batches.
+  /// The oldest operator version that supports the pause and disable annotations and batch state.
   static final String ANNOTATIONS = "v0.8.0";
 
   private static final Duration BOUND = Duration.ofSeconds(30);
@@ -43,14 +43,11 @@ public final class Session implements AutoCloseable {
   private boolean incomplete;
   private @Nullable Operators operators;
 
-  /// @param console the streams
-  /// @param environment of the process
   public Session(Console console, Map<String, String> environment) {
     this.console = console;
     this.environment = Map.copyOf(environment);
   }
 
-  /// The variables of the process.
   Map<String, String> environment() {
     return environment;
   }
@@ -67,7 +64,6 @@ public final class Session implements AutoCloseable {
     return build;
   }
 
-  /// The output form that is asked for.
   Format format() {
     return Format.of(flags.output());
   }
@@ -76,7 +72,7 @@ public final class Session implements AutoCloseable {
     return flags.dryRun();
   }
 
-  /// Looks over the flags that every command has, before anything is asked of the cluster.
+  /// Applies and validates the global flags, before any API request.
   void begin() {
     if (flags.verbose()) {
       console.makeVerbose();
@@ -84,7 +80,7 @@ public final class Session implements AutoCloseable {
     format();
   }
 
-  /// The cluster, which serves our group.
+  /// The API client. The first call checks that the cluster serves the NodeWright API.
   ApiServer api() {
     ApiServer connected = unchecked(BOUND);
     if (!checked) {
@@ -94,16 +90,14 @@ public final class Session implements AutoCloseable {
     return connected;
   }
 
-  /// The cluster, whatever it serves.
+  /// The API client, without checking that the cluster serves the NodeWright API.
   ///
-  /// @param bound of a request, when this is the first
+  /// @param bound the default request timeout; ignored if the client already exists
   ApiServer unchecked(Duration bound) {
     return connect(flags.connection().target(), flags.connection().timeout(bound));
   }
 
-  /// The cluster that is meant, whatever it serves.
-  ///
-  /// @param bound of a request, when this is the first
+  /// Creates the API client with these settings, or returns the existing one.
   ApiServer connect(Target target, Duration bound) {
     ApiServer connected = api;
     if (connected == null) {
@@ -123,7 +117,6 @@ public final class Session implements AutoCloseable {
     return new NodeWrights(api());
   }
 
-  /// Where the operator is.
   Operators operators() {
     Operators known = operators;
     if (known == null) {
@@ -137,24 +130,24 @@ public final class Session implements AutoCloseable {
     VersionGate.check(command, lowest, stamped, operators(), console);
   }
 
-  /// Shows lines of a preview, on stderr.
+  /// Prints a preview of the changes to stderr.
   void preview(List<String> lines) {
     lines.forEach(console::say);
   }
 
-  /// Asks whether to go on, unless that was answered already or nothing will be written.
+  /// Prompts for confirmation, unless `--confirm` or `--dry-run` was given.
   void confirm(boolean confirmed) {
     if (!confirmed && !dryRun()) {
       console.confirm();
     }
   }
 
-  /// How writes are told of.
   NodeWriter.Told telling() {
     return new NodeWriter.Told(console, !format().document(), dryRun());
   }
 
-  /// Ends a writing command: the last lines, the document, the exit code.
+  /// Ends a command that changes the cluster: prints the report if the output is JSON or YAML, and
+  /// exits with 1 if any write failed.
   void conclude(Report report, String command, String nodeWright) {
     if (format().document()) {
       Documents.print(console, format(), report.document(command, dryRun(), nodeWright));
@@ -164,16 +157,17 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /// Prints a document in the form asked for.
+  /// Prints JSON or YAML, as selected by `--output`.
   void document(JsonNode document) {
     Documents.print(console, format(), document);
   }
 
-  /// The nodes that patterns choose, for a command that reads: what chooses nothing is said.
+  /// The nodes that match the patterns, for a read-only command. Warns about each pattern that
+  /// matches nothing.
   Set<String> chosen(NodePatterns patterns, Set<String> nodes) {
     NodePatterns.Chosen chosen = patterns.choose(nodes);
     chosen.unmatched().forEach(each -> console.warning("no node matches \"" + each + "\""));
-    // A pattern may legitimately match nothing; a plain name is a mistake.
+    // A regular expression may legitimately match nothing, but an unknown plain name is an error.
     if (chosen.unmatched().stream().anyMatch(each -> each.matches("[\\w.-]+"))) {
       markIncomplete();
     }
@@ -189,7 +183,7 @@ public final class Session implements AutoCloseable {
     return incomplete;
   }
 
-  /// Checks the number of arguments.
+  /// Returns the arguments if there are exactly `count` and none is empty.
   static List<String> exactly(List<String> arguments, int count) {
     if (arguments.size() != count) {
       throw new UsageFailure(
@@ -198,7 +192,7 @@ public final class Session implements AutoCloseable {
     return filled(arguments);
   }
 
-  /// The same with a lower bound.
+  /// Returns the arguments if there is at least one and none is empty.
   static List<String> atLeastOne(List<String> arguments) {
     if (arguments.isEmpty()) {
       throw new UsageFailure("accepts at least 1 argument(s), received 0");
@@ -206,7 +200,8 @@ public final class Session implements AutoCloseable {
     return filled(arguments);
   }
 
-  /// An empty name is a script's variable that is not set, and to the API server it means all.
+  /// An empty argument is usually an unset shell variable, and the API server would take an empty
+  /// name to mean all objects.
   private static List<String> filled(List<String> arguments) {
     int empty = arguments.indexOf("");
     if (empty >= 0) {

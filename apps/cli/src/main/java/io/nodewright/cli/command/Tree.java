@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/// The commands as a tree.
+/// Builds the picocli command hierarchy.
 public final class Tree {
 
   private Tree() {}
 
-  /// The commands for a run. Only those that the words name are made, for that is what a start
-  /// takes longest for; all of them where help, completion or a wrong word may have to know them.
+  /// Builds only the commands that the arguments name, because building commands dominates startup
+  /// time. Builds all of them for help, or if no command is named.
   ///
-  /// @param name of the program, as help shows it
-  /// @param words of the command line
+  /// @param name the program name to show in help
+  /// @param words the command-line arguments
   public static CommandLine of(Session session, String name, List<String> words) {
     CommandLine root = new CommandLine(new RootCommand(session));
     root.setCommandName(name);
@@ -34,7 +34,7 @@ public final class Tree {
     return root;
   }
 
-  /// An alias is a second name of the same command.
+  /// Skips a command that was already added under its alias.
   private static void add(CommandLine root, String name, CommandLine command) {
     if (!root.getSubcommands().containsKey(name)) {
       root.addSubcommand(command);

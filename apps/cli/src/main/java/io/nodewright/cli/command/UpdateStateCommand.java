@@ -21,7 +21,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `update-state`.
 @Command(
     name = "update-state",
     description = {
@@ -71,22 +70,21 @@ final class UpdateStateCommand implements Callable<Integer> {
     this.session = session;
   }
 
-  /// Validates the request.
   @Override
   public Integer call() {
     Session.exactly(arguments, ARGUMENTS);
     String name = ResourceKind.NODEWRIGHT.strip(arguments.getFirst());
     names.replaceAll(ResourceKind.NODE::strip);
-    Stage stage = Words.stage(arguments.get(3), Words.STAGES); // 1
-    StageState state = Words.state(arguments.get(4)); // 2
+    Stage stage = Words.stage(arguments.get(3), Words.STAGES);
+    StageState state = Words.state(arguments.get(4));
     if (!names.isEmpty() && !selector.isEmpty()) {
       throw new Failure("--node and --selector cannot be combined");
     }
     if (add && names.isEmpty() && selector.isEmpty()) {
       throw new Failure("--add needs --node or --selector");
     }
-    NodeWrightView nodeWright = session.nodeWrights().get(name); // 5
-    PackageSpec spec = nodeWright.spec().packages().get(arguments.get(1)); // 6
+    NodeWrightView nodeWright = session.nodeWrights().get(name);
+    PackageSpec spec = nodeWright.spec().packages().get(arguments.get(1));
     if (spec == null || !spec.ref().version().equals(arguments.get(2))) {
       throw Words.notInSpec(arguments.get(1), arguments.get(2), name);
     }

@@ -4,7 +4,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.List;
 
-/// The four lifecycle verbs.
+/// The commands that set or remove a NodeWright's pause or disable annotation.
 enum Verb {
   PAUSE("pause", Keys.PAUSE, true, "paused"),
   RESUME("resume", Keys.PAUSE, false, "resumed"),
@@ -27,22 +27,21 @@ enum Verb {
     return word;
   }
 
-  /// The annotation.
+  /// The annotation's key.
   String key() {
     return key;
   }
 
-  /// Whether the annotation is set, or removed.
+  /// Whether the annotation is set rather than removed.
   boolean sets() {
     return sets;
   }
 
-  /// The past tense.
   String done() {
     return done;
   }
 
-  /// What the user will see.
+  /// The consequences to list in the confirmation prompt.
   List<String> effects() {
     return switch (this) {
       case PAUSE ->
@@ -56,7 +55,7 @@ enum Verb {
     };
   }
 
-  /// Whether the NodeWright is as this verb would have it.
+  /// Whether the NodeWright is already in the requested state.
   boolean holds(NodeWrightView nodeWright) {
     return switch (this) {
       case PAUSE -> nodeWright.paused();
@@ -66,7 +65,7 @@ enum Verb {
     };
   }
 
-  /// What is said when it is so already.
+  /// The message for a NodeWright that is already in the requested state.
   String already() {
     return switch (this) {
       case PAUSE -> "is already paused";
@@ -76,7 +75,7 @@ enum Verb {
     };
   }
 
-  /// The hold that stays when this one goes; empty for none.
+  /// The state that still stops the NodeWright afterwards, `paused` or `disabled`; empty if none.
   String stillHeld(NodeWrightView nodeWright) {
     return switch (this) {
       case RESUME -> nodeWright.disabled() ? "disabled" : "";

@@ -18,7 +18,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `version`.
 @Command(
     name = "version",
     description = "Print the plugin and operator versions.",
@@ -83,8 +82,8 @@ final class VersionCommand implements Callable<Integer> {
     private static final Answer NOT_ASKED = new Answer("", "", "");
   }
 
-  /// An operator that cannot be found, read or reached is an answer too; a kubeconfig that cannot
-  /// be used is not.
+  /// Looks up the operator's version. An operator that is missing, forbidden or unreachable is
+  /// reported in the result; only an unusable kubeconfig fails the command.
   private Answer ask(Duration bound) {
     session.unchecked(bound);
     FutureTask<Deployed> asked = new FutureTask<>(() -> session.operators().required());

@@ -22,7 +22,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `wait`: until a NodeWright, or some of its nodes, have a status.
 @Command(
     name = "wait",
     description = {
@@ -130,7 +129,7 @@ final class WaitCommand implements Callable<Integer> {
       boolean stale =
           condition.type().equals("Ready")
               && condition.observedGeneration() < nodeWright.generation();
-      // Earlier operators report nodes as complete while an edit is held.
+      // Older operator versions report nodes as complete while a config change is still pending.
       boolean pending = status == Status.COMPLETE && condition.type().equals("ConfigPending");
       if (stale || pending) {
         return false;
@@ -144,7 +143,8 @@ final class WaitCommand implements Callable<Integer> {
     return published.status() == status && current;
   }
 
-  /// A reset or rerun changes no generation, so the status can still describe the time before it.
+  /// Checks completion against the nodes' own state. A reset or rerun does not change the
+  /// generation, so the NodeWright's status may predate it.
   private boolean nodesAgree(NodeWrightView nodeWright) {
     try {
       Stream<SeenNode> chosen =

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
-/// `--watch` of the reading commands: after the table, each row again when it has changed.
+/// `--watch`: after printing the table, prints each row again when it changes.
 final class WatchFlag {
 
   @Option(
@@ -21,17 +21,17 @@ final class WatchFlag {
       description = "Keep running and print rows as they change.")
   private boolean watch;
 
-  /// A document has one end.
+  /// Rejects `--watch` with machine-readable output, which must be a single document.
   void check(Session session) {
     if (watch && session.format().document()) {
       throw new UsageFailure("--watch needs -o table or -o wide");
     }
   }
 
-  /// Shows the first table, and what changes in it if that is asked for.
+  /// Prints the first table and, with `--watch`, then the rows that change.
   ///
-  /// @param nodes of the first table
-  /// @param table makes a later one
+  /// @param nodes the list from which the first table was built
+  /// @param table builds the table from the current nodes
   void show(
       Session session,
       Table first,

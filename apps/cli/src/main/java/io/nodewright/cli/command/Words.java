@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Stages, states and packages as words of a command line.
+/// Parses and validates stage, state and package arguments.
 final class Words {
 
   /// All stages, in display order.
@@ -32,7 +32,7 @@ final class Words {
 
   private Words() {}
 
-  /// The stage of that word, if it is one of those.
+  /// Parses a stage name, which must be one of `allowed`.
   static Stage stage(String word, List<Stage> allowed) {
     return Stage.of(word)
         .filter(allowed::contains)
@@ -45,7 +45,6 @@ final class Words {
                             allowed.stream().map(Stage::word).collect(Collectors.joining(", ")))));
   }
 
-  /// The state of that word.
   static StageState state(String word) {
     return StageState.of(word)
         .orElseThrow(
@@ -69,7 +68,7 @@ final class Words {
                 .formatted(packageName, version, nodeWright, nodeWright, shown));
   }
 
-  /// All words of the stages.
+  /// The names of all stages, sorted.
   static List<String> stages() {
     return Arrays.stream(Stage.values()).map(Stage::word).sorted().toList();
   }

@@ -9,7 +9,6 @@ public enum Shell {
   ZSH,
   FISH;
 
-  /// The shell of that name.
   public static Optional<Shell> of(String name) {
     for (Shell shell : values()) {
       if (shell.name().toLowerCase(Locale.ROOT).equals(name)) {
@@ -19,7 +18,7 @@ public enum Shell {
     return Optional.empty();
   }
 
-  /// The script for stdout: it asks the program itself what may follow.
+  /// The completion script. It gets its candidates by running the plugin with `__complete`.
   public String script() {
     return switch (this) {
       case BASH ->

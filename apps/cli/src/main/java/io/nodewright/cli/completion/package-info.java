@@ -1,4 +1,4 @@
-/// Shell completion, with the names that are in the cluster.
+/// Completion scripts for bash, zsh and fish.
 @NullMarked
 package io.nodewright.cli.completion;
 

@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// The three streams of a run. Stdout carries results and nothing else.
+/// Standard input, output and error. Stdout carries only results; all messages go to stderr.
 public final class Console {
 
   /// Control characters other than tab and newline, and bidirectional overrides.
@@ -18,32 +18,29 @@ public final class Console {
   private final BufferedReader in;
   private boolean verbose;
 
-  /// @param out for results; buffered, flushed here
-  /// @param err for all else
-  /// @param in answers
+  /// @param out may be buffered; this class flushes it
   public Console(PrintStream out, PrintStream err, BufferedReader in) {
     this.out = out;
     this.err = err;
     this.in = in;
   }
 
-  /// Makes [#detail] be heard.
+  /// Enables the output of [#detail].
   public void makeVerbose() {
     verbose = true;
   }
 
-  /// Whether details are asked for.
   public boolean verbose() {
     return verbose;
   }
 
-  /// A line of the result.
+  /// Prints a line to stdout.
   public synchronized void result(String line) {
     out.print(escape(line));
     out.print('\n');
   }
 
-  /// A whole text of the result, with its line ends.
+  /// Prints text to stdout without adding a newline.
   public synchronized void text(String text) {
     out.print(escape(text));
   }
@@ -53,20 +50,19 @@ public final class Console {
     out.print(text);
   }
 
-  /// Hands out what is buffered.
   public synchronized void flush() {
     out.flush();
     err.flush();
   }
 
-  /// Hands out what is buffered.
+  /// Flushes stdout.
   ///
-  /// @return whether somebody still takes it; after `| head -1` nobody does
+  /// @return false if the pipe has been closed, as by `| head -1`
   public synchronized boolean heard() {
     return !out.checkError();
   }
 
-  /// A line for the person, on stderr.
+  /// Prints a line to stderr.
   public synchronized void say(String line) {
     out.flush();
     err.print(escape(line));
@@ -74,32 +70,29 @@ public final class Console {
     err.flush();
   }
 
-  /// An error line.
   public void error(String line) {
     say("Error: " + line);
   }
 
-  /// A warning line.
   public void warning(String line) {
     say("Warning: " + line);
   }
 
-  /// A note.
   public void note(String line) {
     say("Note: " + line);
   }
 
-  /// A line that only `--verbose` shows.
+  /// Prints a line to stderr, only with `--verbose`.
   public void detail(String line) {
     if (verbose) {
       say(line);
     }
   }
 
-  /// Asks whether to go on.
+  /// Prompts for confirmation.
   ///
-  /// @throws Told with 0 when declined
-  /// @throws Failure when there is nobody to answer
+  /// @throws Told with exit code 0 if the user declines
+  /// @throws Failure if stdin is closed
   public void confirm() {
     out.flush();
     err.print("Continue? [y/N]: ");
@@ -111,10 +104,10 @@ public final class Console {
     }
   }
 
-  /// Asks for a word or a line.
+  /// Prompts for a line of input.
   ///
-  /// @param question without a mark at its end
-  /// @param proposal what an empty line means, and the end of the input
+  /// @param question without trailing punctuation
+  /// @param proposal the default, returned for an empty line or a closed stdin
   public String ask(String question, String proposal) {
     out.flush();
     err.print(question + " [" + proposal + "]: ");
@@ -122,7 +115,7 @@ public final class Console {
     try {
       String line = in.readLine();
       if (line == null) {
-        say(""); // the prompt has no line end
+        say(""); // ends the prompt's line
         return proposal;
       }
       return line.isBlank() ? proposal : line.strip();
@@ -141,12 +134,12 @@ public final class Console {
     } catch (IOException e) {
       detail("stdin cannot be read: " + e.getMessage());
     }
-    say(""); // the prompt has no line end
+    say(""); // ends the prompt's line
     throw new Failure("confirmation required: run again with --confirm");
   }
 
-  /// Keeps text from a cluster or a step from controlling the terminal. JSON and YAML strings use
-  /// the same notation, so documents keep their values.
+  /// Escapes control characters, so that text from the cluster or a package cannot control the
+  /// terminal. JSON and YAML use the same escapes, so their values are preserved.
   private static String escape(String text) {
     return UNSAFE
         .matcher(text)

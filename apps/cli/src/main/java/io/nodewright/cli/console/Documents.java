@@ -18,12 +18,10 @@ public final class Documents {
 
   private Documents() {}
 
-  /// A new object whose members keep their order.
   public static ObjectNode object() {
     return JsonNodeFactory.instance.objectNode();
   }
 
-  /// Prints a document in `format`.
   public static void print(Console console, Format format, JsonNode document) {
     console.text(format == Format.YAML ? yaml(document) : json(document));
   }

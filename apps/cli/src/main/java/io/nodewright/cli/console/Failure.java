@@ -5,12 +5,12 @@ public class Failure extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /// @param message where, what, and what to do next; one line, without the word "Error"
+  /// @param message one line that says what failed and what to do next, without the `Error:` prefix
   public Failure(String message) {
     super(message, null, false, false);
   }
 
-  /// The line without its prefix.
+  /// The message, without the `Error:` prefix.
   public String line() {
     return String.valueOf(getMessage());
   }

@@ -2,7 +2,7 @@ package io.nodewright.cli.console;
 
 import java.util.Locale;
 
-/// The output forms.
+/// The values of `--output`.
 public enum Format {
   TABLE,
   WIDE,
@@ -22,12 +22,11 @@ public enum Format {
     throw new Failure("invalid output format \"" + text + "\": expected table, json, yaml or wide");
   }
 
-  /// As on the command line.
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /// Whether one document is printed, for programs.
+  /// Whether the format is meant for scripts rather than people.
   public boolean document() {
     return this == JSON || this == YAML || this == NAME;
   }

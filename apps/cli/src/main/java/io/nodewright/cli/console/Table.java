@@ -4,22 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Rows under headings: columns as wide as their widest cell, two spaces between them, none at a
-/// line's end.
+/// A text table. Each column is as wide as its widest cell, with two spaces between columns and no
+/// trailing spaces.
 public final class Table {
 
   private static final String GAP = "  ";
   private final List<String> headings;
   private final List<List<String>> rows = new ArrayList<>();
 
-  /// @param headings in capitals, in order
+  /// @param headings the column headings, in upper case
   public Table(List<String> headings) {
     this.headings = List.copyOf(headings);
   }
 
-  /// Adds a row; an empty cell is shown as `-`.
-  ///
-  /// @param cells one for each heading
+  /// Adds a row with one cell per heading. An empty cell is shown as `-`.
   public void add(List<String> cells) {
     if (cells.size() != headings.size()) {
       throw new IllegalStateException(cells.size() + " cells under " + headings);
@@ -29,12 +27,11 @@ public final class Table {
     rows.add(row);
   }
 
-  /// Whether it has no row.
   public boolean isEmpty() {
     return rows.isEmpty();
   }
 
-  /// Prints it; an empty one is a sentence on stderr.
+  /// Prints the table, or `No resources found.` on stderr if it has no rows.
   public void print(Console console) {
     if (isEmpty()) {
       console.say("No resources found.");
@@ -43,7 +40,7 @@ public final class Table {
     console.text(text());
   }
 
-  /// All lines, the headings first.
+  /// Renders the headings and all rows.
   public String text() {
     int[] widths = widths();
     StringBuilder text = new StringBuilder();
@@ -52,12 +49,11 @@ public final class Table {
     return text.toString();
   }
 
-  /// The rows, as cells.
   public List<List<String>> rows() {
     return List.copyOf(rows);
   }
 
-  /// The lines of some rows, without headings.
+  /// Renders the matching rows, without the headings.
   public String textOf(Predicate<List<String>> wanted) {
     int[] widths = widths();
     StringBuilder text = new StringBuilder();
@@ -89,7 +85,7 @@ public final class Table {
     text.append('\n');
   }
 
-  /// Names and images come from people: no control character gets to a terminal.
+  /// Replaces control characters, because names and images are untrusted input.
   private static String cell(String text) {
     if (text.isEmpty()) {
       return "-";

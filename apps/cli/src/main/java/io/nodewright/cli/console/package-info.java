@@ -1,5 +1,5 @@
-/// What people and programs read: tables, documents, sentences, questions. Results go to stdout,
-/// all else to stderr. Nothing here knows of a cluster.
+/// Terminal input and output: tables, JSON and YAML, messages and prompts. Results go to stdout and
+/// everything else to stderr. This package does not depend on Kubernetes.
 @NullMarked
 package io.nodewright.cli.console;
 

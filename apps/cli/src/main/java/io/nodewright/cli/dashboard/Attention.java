@@ -11,16 +11,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The nodes of one NodeWright that are held for the same reason.
+/// An entry in the list of problems that need attention: the nodes of one NodeWright that wait for
+/// the same reason.
 ///
-/// @param cause that of the first node
-/// @param example that node's name if the others have different messages, otherwise empty
+/// @param cause the first node's cause
+/// @param example the first node's name if the nodes' messages differ, otherwise empty
 record Attention(
     String nodeWright, Verdict.Severity rank, Cause cause, String example, List<Link> nodes) {
 
   private static final int NAMED = 3;
 
-  /// Everything but routine waits, most severe first.
+  /// Groups all wait reasons except routine ones, most severe first.
   static List<Attention> of(List<Rollout> rollouts, ViewQuery query, Instant now) {
     List<Attention> all = new ArrayList<>();
     for (Rollout rollout : rollouts) {

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
-/// A wait reason as it is shown, with the same remedy and command as `explain`.
+/// A wait reason prepared for display, with the same remedy and diagnostic command as `explain`.
 record Cause(
     String title,
     String severity,

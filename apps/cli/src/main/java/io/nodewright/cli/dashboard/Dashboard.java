@@ -11,12 +11,13 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// The dashboard's connection to the cluster. The engine runs only while a browser is asking.
+/// Supplies the dashboard's data from watches. The engine runs only while a browser is polling.
 public final class Dashboard implements AutoCloseable {
 
   private static final Duration MIN_AGE = Duration.ofMillis(500);
 
-  /// Wait reasons also change with time alone.
+  /// The state is recomputed after this long even without a change, because wait reasons depend on
+  /// time.
   private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
   private final ApiServer api;

@@ -49,7 +49,7 @@ record NodeDetail(
     return new NodeDetail(node.name(), close, true, facts, sections);
   }
 
-  /// Packages often repeat their node's reason, which is shown once.
+  /// Omits a package's wait reason if it only repeats the node's.
   private static List<Cause> causes(Rollout rollout, Rollout.Member member, Instant now) {
     List<String> ofNode =
         member.reasons().stream()

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The nodes that match a view, in groups.
+/// The dashboard's grid of nodes, filtered and grouped by zone or compartment.
 ///
 /// @param named whether there are few enough nodes to print their names
 /// @param filters links that each remove one filter
@@ -90,7 +90,7 @@ record NodeMap(
             .toList());
   }
 
-  /// A term with `=` searches the labels, and any other the name.
+  /// A search term that contains `=` matches labels; any other matches the node name.
   private static boolean matches(NodeView node, String term) {
     return term.contains("=")
         ? node.labels().entrySet().stream()

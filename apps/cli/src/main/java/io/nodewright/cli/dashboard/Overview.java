@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /// The model of the main template.
 ///
-/// @param detail the open node, if any
+/// @param detail the selected node's details; at most one element
 record Overview(
     List<Banner> banners,
     String connection,

@@ -7,7 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// How a status is shown. A node in several rollouts shows the one that is declared first.
+/// How a status is displayed. A node in several rollouts shows the status that comes first in this
+/// enum.
 enum StatusStyle {
   ERRORING("Erroring"),
   BLOCKED("Blocked"),

@@ -6,13 +6,13 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Starts the batches of a NodeWright over, in its status.
+/// Builds the status patch that resets a NodeWright's batch state.
 ///
-/// @param status as stored
-/// @param order whether the order of nodes starts over too
+/// @param status the current status
+/// @param order whether to reset the node order too
 public record BatchReset(JsonNode status, boolean order) {
 
-  /// Compartments that have batches.
+  /// The names of the compartments that have batch state, sorted.
   public List<String> compartments() {
     List<String> names = new ArrayList<>();
     status
@@ -27,12 +27,12 @@ public record BatchReset(JsonNode status, boolean order) {
     return names.stream().sorted().toList();
   }
 
-  /// Whether there is anything to start over.
+  /// Whether there is anything to reset.
   public boolean needed() {
     return !compartments().isEmpty() || (order && ordered());
   }
 
-  /// The merge patch, without a version.
+  /// The merge patch, without a resourceVersion.
   public ObjectNode patch() {
     ObjectNode patch = Documents.object();
     ObjectNode changed = patch.putObject("status");

@@ -8,12 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Removes what a node remembers of one package (`reset --package`, `package rerun`). Other entries
-/// stay as they are.
+/// Removes one package's entries from a node's state, for `reset --package` and `package rerun`.
 ///
-/// @param nodeWright its name
-/// @param packageName the package
-/// @param version the only version that goes; empty for all
+/// @param version the only version to remove; empty for all
 public record EntryRemoval(String nodeWright, String packageName, String version)
     implements NodeChange {
 
@@ -61,7 +58,6 @@ public record EntryRemoval(String nodeWright, String packageName, String version
         java.util.List.of());
   }
 
-  /// The entries of one package.
   static SortedMap<PackageRef, PackageRecord> of(
       SortedMap<PackageRef, PackageRecord> entries, String packageName) {
     SortedMap<PackageRef, PackageRecord> found = new TreeMap<>(entries);

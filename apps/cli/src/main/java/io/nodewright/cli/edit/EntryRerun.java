@@ -16,11 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Sets a package back to a stage (`package rerun --stage`).
-///
-/// @param nodeWright its name
-/// @param spec the package
-/// @param stage where it begins again
+/// Moves a package's entry back to an earlier stage, for `package rerun --stage`.
 public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) implements NodeChange {
 
   @Override
@@ -72,7 +68,7 @@ public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) imple
         List.of());
   }
 
-  /// The latest stage that a rerun can start at without dropping work.
+  /// The latest stage at which a rerun can start without skipping unfinished work.
   private Stage due(PackageRecord entry) {
     if (entry.state() != StageState.COMPLETE) {
       return entry.stage();

@@ -15,14 +15,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Sets one entry (`update-state`).
+/// Sets a package's stage and state on a node, for `update-state`.
 ///
-/// @param nodeWright its name
-/// @param selector of its nodes
-/// @param spec the package
-/// @param stage to set
-/// @param state to set
-/// @param add whether entries are added where there is none, instead of replaced where there is one
+/// @param selector the NodeWright's node selector
+/// @param add true to add only missing entries, false to replace only existing ones
 public record EntryUpdate(
     String nodeWright,
     LabelSelector selector,
@@ -91,7 +87,8 @@ public record EntryUpdate(
 
   private Step change(SeenNode node, NodeState.Known known, PackageRecord next, String how) {
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(known.entries());
-    // What the user states is the package's current record, whatever ran last.
+    // The highest sequence number makes this the package's current entry, whichever version ran
+    // last.
     int latest =
         EntryRemoval.of(known.entries(), spec.name()).values().stream()
             .filter(other -> !other.ref().equals(spec.ref()))

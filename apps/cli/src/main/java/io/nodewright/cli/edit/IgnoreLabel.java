@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Sets or removes the label `ignore`.
+/// Sets or removes a node's `ignore` label.
 ///
-/// @param ignored whether the node is to be ignored
+/// @param ignored true to set the label, false to remove it
 public record IgnoreLabel(boolean ignored) implements NodeChange {
 
   @Override

@@ -2,11 +2,10 @@ package io.nodewright.cli.edit;
 
 import io.nodewright.cli.cluster.SeenNode;
 
-/// What a command wants of a node, as a function of how the node is: after a conflict it is asked
-/// again with the node as it is then, so nothing that changed meanwhile is overwritten.
+/// Computes an edit from a node's current state. After a conflict it is called again with the
+/// reread node, so that concurrent changes are not overwritten.
 @FunctionalInterface
 public interface NodeChange {
 
-  /// What to do with a node that was read like this.
   Step step(SeenNode node);
 }

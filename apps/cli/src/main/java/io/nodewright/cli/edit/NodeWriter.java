@@ -14,9 +14,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Makes a change on nodes, up to ten at once, and tells of each in the order of their names. A
-/// patch names the version that it was worked out from; on a conflict the node is read again and
-/// the change is worked out again.
+/// Applies a change to up to ten nodes concurrently, and reports the results in the order of the
+/// targets. After a resourceVersion conflict, it rereads the node and recomputes the patch.
 public final class NodeWriter {
 
   private static final int AT_ONCE = 10;
@@ -26,22 +25,20 @@ public final class NodeWriter {
   private final Told told;
   private final boolean conditional;
 
-  /// @param conditional whether a patch names a version: not for a single key, where the last write
-  ///   may win
+  /// @param conditional whether patches include the resourceVersion; unnecessary when only one key
+  ///   is set
   public NodeWriter(Nodes nodes, Told told, boolean conditional) {
     this.nodes = nodes;
     this.told = told;
     this.conditional = conditional;
   }
 
-  /// How it is told of.
+  /// Prints the results of a change.
   ///
-  /// @param console where to
-  /// @param sentences whether results are sentences; else a document follows
-  /// @param dryRun whether nothing is written
+  /// @param sentences false to print no result lines, because the output is JSON or YAML
   public record Told(Console console, boolean sentences, boolean dryRun) {
 
-    /// A sentence of the result.
+    /// Prints one result line, with a prefix in a dry run.
     public void result(String line) {
       if (sentences) {
         console.result(dryRun ? "[dry-run] " + line : line);
@@ -57,7 +54,7 @@ public final class NodeWriter {
     record Failed(String error) implements Outcome {}
   }
 
-  /// Makes the change and adds to the report what it came to.
+  /// Applies the change and records each node's outcome in `report`.
   public void run(Collection<SeenNode> targets, NodeChange change, Report report) {
     try (ExecutorService threads =
         Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {

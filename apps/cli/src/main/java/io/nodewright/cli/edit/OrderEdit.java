@@ -13,21 +13,21 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Adds to a reset what becomes of `SKYHOOK_NODE_ORDER`. It is in the same patch, because the
-/// operator restarts the first nodes before the last are reset.
+/// Extends a reset so that it either keeps or restarts the node numbering (`SKYHOOK_NODE_ORDER`).
+/// Both go in one patch, because the operator starts on the first nodes before the last are reset.
 public final class OrderEdit {
 
   private OrderEdit() {}
 
-  /// The nodes keep their numbers.
+  /// Each node keeps its position in the node order.
   public static NodeChange keeping(String nodeWright, NodeChange reset) {
     return with(nodeWright, reset, rollout -> rollout.withOrderKept(true));
   }
 
-  /// The next node to start gets 0.
+  /// Restarts the node order, so that the next node to start gets position 0.
   ///
   /// @param nodes all nodes of the cluster
-  /// @param packages which packages restart, by name
+  /// @param packages selects the packages whose order restarts, by name
   public static NodeChange restarting(
       String nodeWright, NodeChange reset, Collection<SeenNode> nodes, Predicate<String> packages) {
     SortedMap<String, Integer> latest = new TreeMap<>();

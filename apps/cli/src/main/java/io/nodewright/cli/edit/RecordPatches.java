@@ -9,12 +9,12 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import java.util.SortedMap;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Merge patches of the annotation `nodeState_<nw>`.
+/// Builds merge patches for a node's `nodeState_<nodewright>` annotation.
 final class RecordPatches {
 
   private RecordPatches() {}
 
-  /// Stores these entries; with none the whole annotation goes.
+  /// A patch that stores these entries, or removes the annotation if there are none.
   static ObjectNode store(String nodeWright, SortedMap<PackageRef, PackageRecord> entries) {
     ObjectNode patch = Documents.object();
     ObjectNode annotations = annotations(patch);

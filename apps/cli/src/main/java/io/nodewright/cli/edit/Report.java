@@ -16,44 +16,40 @@ public final class Report {
   private final List<Reason> failed = new ArrayList<>();
   private boolean batchReset;
 
-  /// Nothing yet.
   public Report() {}
 
-  /// Something was changed, or would have been.
+  /// Records an object that was changed, or would be without `--dry-run`.
   public void changed(String name) {
     changed.add(name);
   }
 
-  /// Something was left alone.
   public void skipped(String name, String reason) {
     skipped.add(new Reason(name, reason));
   }
 
-  /// Something could not be changed.
   public void failed(String name, String error) {
     failed.add(new Reason(name, error));
   }
 
-  /// The batches start over.
+  /// Records that the batch state was reset.
   public void batchReset() {
     batchReset = true;
   }
 
-  /// Whether something could not be changed.
   public boolean anyFailed() {
     return !failed.isEmpty();
   }
 
-  /// The last line for people.
+  /// The summary line, such as `2 of 3 nodes updated`.
   public String summary() {
     int all = changed.size() + failed.size();
     return all == 0 ? "nothing to update" : changed.size() + " of " + all + " nodes updated";
   }
 
-  /// For programs.
+  /// The report for JSON or YAML output.
   ///
-  /// @param command as it is named in full
-  /// @param nodeWright empty when the command has none
+  /// @param command the full command name, such as `node reset`
+  /// @param nodeWright empty if the command does not apply to a NodeWright
   public ObjectNode document(String command, boolean dryRun, String nodeWright) {
     ObjectNode json = Documents.object();
     json.put("command", command);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Forgets what a node remembers of a NodeWright.
+/// Removes a NodeWright's state annotations and status label from a node.
 public final class Reset implements NodeChange {
 
   private static final String CORDON = Keys.cordon("");
@@ -19,7 +19,7 @@ public final class Reset implements NodeChange {
   private final Look look;
   private final List<String> annotations;
 
-  /// @param look the NodeWright, on which it depends whether a cordon will be given back by a run
+  /// @param look the NodeWright, if it exists; determines whether the cordon annotation is kept
   public Reset(String nodeWright, Look look) {
     this.nodeWright = nodeWright;
     this.look = look;
@@ -33,7 +33,7 @@ public final class Reset implements NodeChange {
             Keys.version(nodeWright));
   }
 
-  /// Whether the node carries anything to reset.
+  /// Whether the node has anything to reset.
   public boolean concerns(SeenNode node) {
     return annotations.stream().anyMatch(node.annotations()::containsKey)
         || node.labels().containsKey(Keys.status(nodeWright))
@@ -51,7 +51,7 @@ public final class Reset implements NodeChange {
     ObjectNode metadata = patch.putObject("metadata");
     ObjectNode nulls = metadata.putObject("annotations");
     annotations.stream().filter(node.annotations()::containsKey).forEach(nulls::putNull);
-    // Without any annotation the node would look new, and be tainted and drained at once.
+    // Keep one annotation. Otherwise the node would look new, and be tainted and drained at once.
     if (look instanceof Look.Gone || !node.annotations().containsKey(Keys.managed(nodeWright))) {
       nulls.put(Keys.managed(nodeWright), EMPTY);
     }
@@ -80,7 +80,8 @@ public final class Reset implements NodeChange {
     return new Step.Change(patch, done, done, notes);
   }
 
-  /// Whether the cordon's annotation goes: only where no later run would give the cordon back.
+  /// Whether to remove the cordon annotation. It is kept if the NodeWright will run on the node
+  /// again, because the operator then uncordons the node itself.
   private boolean releases(SeenNode node) {
     return node.annotations().containsKey(Keys.cordon(nodeWright))
         && switch (look) {

@@ -3,32 +3,29 @@ package io.nodewright.cli.edit;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/// What a command wants of one node, worked out from how it was read.
+/// What to do with one node: patch it, skip it or report an error.
 public sealed interface Step {
 
-  /// It is to be changed.
+  /// Patch the node.
   ///
-  /// @param patch a merge patch, without a version
-  /// @param plan what will be done, for a preview
-  /// @param done what was done
-  /// @param notes of it, said after the change
+  /// @param patch a merge patch, without a resourceVersion
+  /// @param plan the message for a preview or dry run
+  /// @param done the message after the patch was applied
+  /// @param notes further messages to print after the patch was applied
   record Change(ObjectNode patch, String plan, String done, List<String> notes) implements Step {
-    /// Copies the notes.
     public Change {
       notes = List.copyOf(notes);
     }
   }
 
-  /// It is left alone.
+  /// Leave the node unchanged.
   ///
-  /// @param reason for programs
-  /// @param said the line for people
-  /// @param warning whether that line is a warning
+  /// @param reason the short reason for JSON or YAML output
+  /// @param said the message for text output
+  /// @param warning whether to print the message as a warning
   record Skip(String reason, String said, boolean warning) implements Step {}
 
-  /// It is left alone, and whoever asked is told that this is an error.
-  ///
-  /// @param error the line
+  /// Leave the node unchanged and report an error.
   record Refuse(String error) implements Step {}
 
   static Skip skipped(String node, String reason) {

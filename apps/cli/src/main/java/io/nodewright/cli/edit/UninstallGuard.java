@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Keeps an uninstall that is under way from being cut short: an absent entry reads as
-/// "uninstalled".
+/// Prevents a reset or rerun from aborting an uninstall in progress. The operator would take the
+/// removed entry to mean that the package is uninstalled.
 public final class UninstallGuard {
 
   private final String nodeWright;
@@ -31,8 +31,8 @@ public final class UninstallGuard {
   private final String version;
   private final boolean abandon;
 
-  /// @param packageName the only package that is concerned; empty for all
-  /// @param version the only version of it; empty for all
+  /// @param packageName the only package to check; empty for all
+  /// @param version the only version to check; empty for all
   /// @param abandon whether `--abandon-uninstall` was given
   public UninstallGuard(
       String nodeWright, Look look, String packageName, String version, boolean abandon) {
@@ -43,10 +43,10 @@ public final class UninstallGuard {
     this.abandon = abandon;
   }
 
-  /// Looks at all targets before the first write.
+  /// Checks all targets before the first write.
   ///
-  /// @return warnings of what is abandoned
-  /// @throws Failure for the first package that is being uninstalled somewhere
+  /// @return a warning for each uninstall that will be abandoned
+  /// @throws Failure if a package is being uninstalled and `--abandon-uninstall` was not given
   public List<String> check(Collection<SeenNode> nodes) {
     TreeMap<String, SortedMap<String, SortedSet<String>>> found = new TreeMap<>();
     List<String> warnings = new ArrayList<>();
@@ -69,7 +69,7 @@ public final class UninstallGuard {
     return warnings;
   }
 
-  /// A change that asks the guard again for a node that was read again.
+  /// Wraps a change so that the check is repeated whenever a node is reread after a conflict.
   public NodeChange around(NodeChange change) {
     return node -> {
       List<PackageRecord> entries = abandon ? List.of() : underWay(node);
@@ -84,7 +84,8 @@ public final class UninstallGuard {
     };
   }
 
-  /// An uninstall that has not begun would otherwise still run, from what `managed_<nw>` remembers.
+  /// Removes the package from the `managed_<nodewright>` annotation too. Otherwise a requested
+  /// uninstall that has not started would still run.
   private Step forgetInstalled(SeenNode node, Step step) {
     if (step instanceof Step.Change change && look instanceof Look.Found(var view)) {
       SortedMap<PackageRef, PackageRecord> managed =
@@ -112,7 +113,7 @@ public final class UninstallGuard {
 
   private List<PackageRecord> underWay(SeenNode node) {
     if (look instanceof Look.Gone) {
-      return List.of(); // nothing would carry the uninstall on
+      return List.of(); // the NodeWright is deleted, so no uninstall can continue
     }
     return switch (node.state(nodeWright)) {
       case NodeState.Unreadable _ -> List.of();

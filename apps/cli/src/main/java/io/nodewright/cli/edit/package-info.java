@@ -1,5 +1,5 @@
-/// What is changed: the text of a patch as a function of the object that was read, and the writing
-/// with its conditions and tries.
+/// Edits of nodes and batch state. Each patch is computed from the object as it was read, and is
+/// recomputed after a conflict.
 @NullMarked
 package io.nodewright.cli.edit;
 

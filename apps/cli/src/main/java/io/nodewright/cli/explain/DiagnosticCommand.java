@@ -3,14 +3,14 @@ package io.nodewright.cli.explain;
 import io.nodewright.api.Keys;
 import io.nodewright.engine.status.Verdict;
 
-/// The command that shows the details of a wait.
+/// Suggests a kubectl command that shows more about a wait reason.
 public final class DiagnosticCommand {
 
   private static final String PLUGIN = "kubectl nodewright ";
 
   private DiagnosticCommand() {}
 
-  /// The command; empty where there is nothing more to see.
+  /// The command line; empty if there is nothing more to show.
   public static String of(String nodeWright, Verdict verdict) {
     String flag = " --nodewright " + nodeWright;
     String node = verdict.node();

@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What the engine says of a fleet as it is read now: the same engine, the same views and the same
-/// settings as the operator's, so what is told here is what the operator goes by.
+/// Explains what nodes are waiting for by running the engine on the current cluster state. It uses
+/// the operator's code and settings, so it reaches the same decisions.
 public final class Explanation {
 
   private final FleetSnapshot seen;
@@ -36,9 +36,9 @@ public final class Explanation {
     this.seen = reading.read();
   }
 
-  /// Reads the fleet.
+  /// Reads the cluster.
   ///
-  /// @param deployed the operator, whose settings count; null when it is not seen
+  /// @param deployed the source of the operator's settings; null to use the defaults
   public static Explanation read(
       Lister api, String namespace, @org.jspecify.annotations.Nullable Deployed deployed) {
 
@@ -53,10 +53,7 @@ public final class Explanation {
                     agentImage)));
   }
 
-  /// A verdict on a package, a node or a NodeWright as a whole.
-  ///
-  /// @param nodeWright whose verdict it is
-  /// @param verdict the engine's
+  /// A wait reason of a package, a node or a whole NodeWright, with that NodeWright's name.
   public record Finding(String nodeWright, Verdict verdict) {}
 
   /// The cluster as it was read.
@@ -64,17 +61,15 @@ public final class Explanation {
     return seen;
   }
 
-  /// Whether there is such a NodeWright.
   public boolean knowsNodeWright(String name) {
     return seen.nodeWrights().containsKey(name);
   }
 
-  /// The names of all nodes.
   public SortedSet<String> nodes() {
     return new TreeSet<>(seen.nodes().keySet());
   }
 
-  /// The NodeWrights that concern a node: they select it, or it remembers them.
+  /// The NodeWrights that select the node or have state on it.
   public List<NodeWrightView> concerning(String node) {
     NodeView view = seen.nodes().get(node);
     List<NodeWrightView> concerning = new ArrayList<>();
@@ -97,12 +92,11 @@ public final class Explanation {
                 seen.nodes().values().stream().map(NodeView::labels).anyMatch(selector::matches));
   }
 
-  /// The NodeWright of that name.
   public Optional<NodeWrightView> nodeWright(String name) {
     return Optional.ofNullable(seen.nodeWrights().get(name));
   }
 
-  /// What is said of a NodeWright and its nodes.
+  /// The wait reasons of a NodeWright and its nodes.
   public List<Finding> of(String nodeWright, Instant now) {
     Optional<Verdict> hold = nodeWright(nodeWright).flatMap(MigrationHold::waitReason);
     if (hold.isPresent()) {
@@ -120,7 +114,8 @@ public final class Explanation {
         .toList();
   }
 
-  /// The operator's backlog is unknown here, so this assumes that it is empty.
+  /// The plugin cannot see how many nodes the operator has waiting for the control plane, so it
+  /// assumes none.
   private Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now) {
     return engine.decide(snapshot, nodeWright, now, new DecisionCache(), Engine.MAX_BACKLOG);
   }
@@ -144,7 +139,7 @@ public final class Explanation {
         .orElse(dated);
   }
 
-  /// The published status of a node for a NodeWright.
+  /// The node's status for this NodeWright, as published by the operator.
   public String status(NodeWrightView nodeWright, String node) {
     var published = nodeWright.status().nodeStatus().get(node);
     NodeView view = seen.nodes().get(node);

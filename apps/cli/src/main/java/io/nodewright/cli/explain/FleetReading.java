@@ -53,7 +53,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// Reads from the API server what an operator sees of a fleet, through the same views.
+/// Builds the same cluster snapshot that the operator decides on.
 final class FleetReading {
 
   /// Above this many nodes, one watch of all pods replaces one watch per node.
@@ -65,15 +65,15 @@ final class FleetReading {
   private final String namespace;
   private final Function<String, EngineSettings> settings;
 
-  /// @param namespace of the operator
-  /// @param settings given the agent image to assume if the operator's is unknown
+  /// @param namespace the operator's namespace
+  /// @param settings builds the engine's settings from a fallback agent image
   FleetReading(Lister api, String namespace, Function<String, EngineSettings> settings) {
     this.api = api;
     this.namespace = namespace;
     this.settings = settings;
   }
 
-  /// All but the pods of nodes that drain, which a decision has to ask for first.
+  /// Reads everything except the pods of draining nodes; see [#withPods].
   FleetSnapshot read() {
     SortedMap<String, NodeWrightView> nodeWrights = nodeWrights();
     SortedMap<String, List<JobFacts>> jobs = jobs();
@@ -92,7 +92,8 @@ final class FleetReading {
         maintenancePolicies(nodeWrights.values()));
   }
 
-  /// With a wrong agent image every failed Job would look outdated and about to be retried.
+  /// The agent image of the newest Job, for when the operator's setting is unknown. With a wrong
+  /// image, every failed Job would look outdated and about to be retried.
   private static String latestAgentImage(
       Map<String, List<JobFacts>> jobs, Map<String, NodeWrightView> nodeWrights) {
     List<String> overrides =
@@ -108,8 +109,8 @@ final class FleetReading {
         .orElse("");
   }
 
-  /// The same with the pods of these nodes. What a budget refused is remembered by the operator
-  /// alone; what it wrote of that on the node is taken for it.
+  /// Adds the pods of these nodes to the snapshot. Denied evictions exist only in the operator's
+  /// memory, so they are reconstructed from the drain blockers that it recorded on each node.
   FleetSnapshot withPods(FleetSnapshot seen, SortedSet<String> wanted, Instant now) {
     SortedMap<String, List<PodView>> onNodes = podsOn(wanted);
     SortedMap<String, List<Refused>> refused = new TreeMap<>();
@@ -243,8 +244,9 @@ final class FleetReading {
     return path + "?labelSelector=" + ApiServer.encoded(label);
   }
 
-  /// Older installations lack the CRD, and older roles the permission. That is an error only while
-  /// a policy holds a rollout, because the explanation would then be wrong.
+  /// Older installations lack the CRD, and older roles lack the RBAC permission. A missing
+  /// permission is an error only while a policy blocks a rollout, because the explanation would
+  /// then be wrong.
   private SortedMap<String, MaintenancePolicyView> maintenancePolicies(
       Collection<NodeWrightView> nodeWrights) {
     SortedMap<String, MaintenancePolicyView> policies = new TreeMap<>();

@@ -6,8 +6,8 @@ import io.nodewright.engine.snapshot.EngineSettings;
 import java.time.Duration;
 import java.util.Map;
 
-/// The settings that an operator decides by, as far as its Deployment tells; where it does not,
-/// what an operator has that is told nothing.
+/// Derives the engine's settings from the environment variables in the operator's Deployment, with
+/// the operator's defaults for any that are unset.
 final class OperatorEnvironment {
 
   private OperatorEnvironment() {}

@@ -2,16 +2,17 @@ package io.nodewright.cli.explain;
 
 import io.nodewright.engine.status.Verdict;
 
-/// The engine's remedy for a wait, or the plugin command that applies it.
+/// Tells the user how to resolve a wait reason, as a plugin command where there is one.
 public final class Remedy {
 
   private static final String PLUGIN = "kubectl nodewright ";
 
   private Remedy() {}
 
-  /// The line; empty where nothing has to be released.
+  /// The remedy; empty if no action is needed.
   ///
-  /// @param several whether it is said of several nodes at once, so that none can be named
+  /// @param several whether it applies to several nodes, in which case a placeholder replaces the
+  ///   node name
   public static String of(String nodeWright, Verdict verdict, boolean several) {
     String node = several || verdict.node().isEmpty() ? "<node>" : verdict.node();
     String release = verdict.remedy();

@@ -4,7 +4,7 @@ import io.nodewright.engine.rollout.LabelSelector;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A label selector in the form of a query.
+/// Formats a label selector for the `labelSelector` query parameter.
 final class SelectorText {
 
   private SelectorText() {}

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Findings as lines for people and as a document for programs. Nodes that wait for the same thing
+/// Renders the findings of `explain` as text or JSON. In text, nodes with the same wait reason
 /// share one line.
 public final class Story {
 
@@ -27,9 +27,9 @@ public final class Story {
 
   private record Subject(String about, Verdict.Reason reason, String message, String release) {}
 
-  /// Lines, indented below what they are about.
+  /// Renders the findings as indented lines.
   ///
-  /// @param ofOneNode whether all findings are of the same node, which need not be named then
+  /// @param ofOneNode whether all findings concern one node, whose name is then omitted
   public static List<String> lines(List<Finding> findings, boolean ofOneNode, Instant now) {
     Map<Subject, List<Finding>> groups = new LinkedHashMap<>();
     for (Finding each : worthALine(findings)) {
@@ -49,8 +49,8 @@ public final class Story {
     return lines;
   }
 
-  /// Omits packages that only repeat their node's reason. The NodeWright comes first, then
-  /// failures.
+  /// Omits package findings that only repeat their node's reason. Findings about the whole
+  /// NodeWright come first, then failures.
   private static List<Finding> worthALine(List<Finding> findings) {
     Set<Subject> ofNodes = new HashSet<>();
     for (Finding each : findings) {
@@ -96,7 +96,7 @@ public final class Story {
     }
   }
 
-  /// For programs.
+  /// Renders the findings for JSON or YAML output.
   public static ArrayNode document(List<Finding> findings) {
     ArrayNode document = JsonNodeFactory.instance.arrayNode();
     for (Finding each : findings) {
@@ -132,7 +132,7 @@ public final class Story {
     };
   }
 
-  /// As kubectl shows ages: two units at most.
+  /// Formats an age in a single unit, such as `90s`, `5m`, `3h` or `2d`.
   public static String shown(Duration age) {
     if (age.isNegative() || age.toSeconds() < 1) {
       return "0s";

@@ -9,23 +9,23 @@ import java.util.Locale;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/// The events that the operator has recorded.
+/// Reads the Kubernetes events that the operator has recorded.
 public final class ToldEvents {
 
   private static final int SECONDS = "0000-00-00T00:00:00".length();
 
   private ToldEvents() {}
 
-  /// One of them.
+  /// One event.
   ///
-  /// @param time of the last occurrence, in seconds, UTC
-  /// @param object such as `node/gpu2`
+  /// @param time the last occurrence, in RFC 3339 and UTC, truncated to seconds
+  /// @param object the involved object, such as `node/gpu2`
   public record Told(
       String time, String type, String reason, String object, int count, String message) {}
 
-  /// Those about objects of that name, oldest first.
+  /// The events of the objects with this name, oldest first.
   ///
-  /// @param name of a node or a NodeWright; empty for all
+  /// @param name a node or NodeWright name; empty for all
   public static List<Told> read(Lister api, String name) {
     String filter =
         name.isEmpty() ? "" : "?fieldSelector=" + ApiServer.encoded("involvedObject.name=" + name);

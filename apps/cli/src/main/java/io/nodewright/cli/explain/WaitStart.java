@@ -21,7 +21,8 @@ import java.util.Optional;
 final class WaitStart {
   private WaitStart() {}
 
-  /// Unknown for other waits, and until the operator has acted on the change that caused this one.
+  /// Unknown if the wait is not routine, or if the operator has not yet acted on the change that
+  /// caused it.
   static Since of(Verdict wait, String nodeWright, FleetSnapshot seen) {
     NodeWrightView view = seen.nodeWrights().get(nodeWright);
     if (view == null || wait.reason().severity() != Severity.ROUTINE) {
@@ -33,7 +34,7 @@ final class WaitStart {
           case BEING_DELETED ->
               raised(view, "DeletionBlocked").or(() -> raised(view, "UninstallInProgress"));
           case REBOOTED, WAITS_FOR_TAINT ->
-              Optional.empty(); // these end with the operator's first write
+              Optional.empty(); // these waits end with the operator's first write
           default -> lastProgress(wait, view, seen);
         };
     return start.<Since>map(Since.At::new).orElse(new Since.Unknown());
@@ -46,7 +47,8 @@ final class WaitStart {
         .findFirst();
   }
 
-  /// When the node last got work, joined a batch or completed a stage of the waiting package.
+  /// The last time that the node's NotReady condition changed, the node joined a batch, or a stage
+  /// of the waiting package completed.
   private static Optional<Instant> lastProgress(
       Verdict wait, NodeWrightView view, FleetSnapshot seen) {
     NodeView node = seen.nodes().get(wait.node());

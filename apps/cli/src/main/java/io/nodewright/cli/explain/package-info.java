@@ -1,5 +1,5 @@
-/// Why a node or a NodeWright is where it is: the engine's verdicts on what is read from the
-/// cluster, as sentences; and what has happened to it.
+/// The logic behind `explain` and `events`: runs the engine on the current cluster state to find
+/// out what each node is waiting for, and reads the operator's events.
 @NullMarked
 package io.nodewright.cli.explain;
 

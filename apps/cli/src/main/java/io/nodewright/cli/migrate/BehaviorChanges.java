@@ -39,7 +39,7 @@ final class BehaviorChanges {
 
   private record Subject(String title, NodeWrightView view) {}
 
-  /// Reviews a Skyhook; `target` is its NodeWright, or a missing node.
+  /// Reviews a Skyhook. `target` is the NodeWright that it migrates to, or a `MissingNode`.
   void skyhook(JsonNode skyhook, JsonNode target) {
     String name = Conversion.name(skyhook);
     String title = "Skyhook " + name;
@@ -71,7 +71,7 @@ final class BehaviorChanges {
     review("NodeWright " + name, nodeWright);
   }
 
-  /// Reviews a node against the objects that were reviewed before.
+  /// Reviews a node against the Skyhooks and NodeWrights that were reviewed earlier.
   void node(Node node) {
     String name = node.getMetadata().getName();
     Map<String, String> labels = NullDefaults.map(node.getMetadata().getLabels());

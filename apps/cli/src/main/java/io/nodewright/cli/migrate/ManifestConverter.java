@@ -23,8 +23,8 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 /// Converts the legacy objects in a manifest and leaves all other text as it is.
 public final class ManifestConverter {
 
-  /// Present in `kubectl get -o yaml` output; they describe the stored legacy object. Metadata that
-  /// the API server sets, and that exported objects contain.
+  /// Metadata fields that the API server sets. They appear in `kubectl get -o yaml` output, and
+  /// must not be copied to another object.
   public static final Set<String> SERVER_FIELDS =
       Set.of(
           "uid", "resourceVersion", "generation", "creationTimestamp", "managedFields", "selfLink");

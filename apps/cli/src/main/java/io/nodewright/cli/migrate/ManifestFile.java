@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// @param text the content without a byte order mark
 public record ManifestFile(String name, String text, Charset charset, boolean byteOrderMark) {
 
-  /// The name that stands for standard input.
+  /// The file name that means standard input.
   public static final String STDIN = "-";
 
   private static final int MAX_MIB = 8;
@@ -63,7 +63,6 @@ public record ManifestFile(String name, String text, Charset charset, boolean by
     }
   }
 
-  /// The name in messages.
   public String displayName() {
     return name.equals(STDIN) ? "stdin" : name;
   }

@@ -43,7 +43,6 @@ public final class MigrationCheck {
     this.api = api;
   }
 
-  /// Checks the cluster.
   public static MigrationReport of(ApiServer api) {
     return new MigrationCheck(api).report();
   }
@@ -109,7 +108,8 @@ public final class MigrationCheck {
         });
   }
 
-  /// A valid object can still be denied by a cluster policy, which only the operator's event shows.
+  /// A valid object can still be denied by an admission policy. Only the operator's `MirrorFailed`
+  /// event reveals that.
   private List<String> problems(LegacyRules rules, JsonNode source) {
     List<String> problems = rules.problems(source);
     String event = mirrorFailuresByUid.get(source.at("/metadata/uid").stringValue(""));

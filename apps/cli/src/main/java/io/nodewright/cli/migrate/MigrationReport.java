@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The result of `migrate --check`. The component names are those of the JSON output.
 ///
-/// @param blockers what must be resolved before the migration can finish
-/// @param warnings what will behave differently, or delays it on single nodes
+/// @param blockers problems that must be resolved before the migration can finish
+/// @param warnings behavior changes, and anything that delays the migration on individual nodes
 public record MigrationReport(List<Row> objects, List<String> blockers, List<String> warnings) {
 
   /// One legacy object, or a NodeWright whose Skyhook was deleted before its state was pruned.
@@ -41,13 +41,13 @@ public record MigrationReport(List<Row> objects, List<String> blockers, List<Str
     return blockers.isEmpty();
   }
 
-  /// The report for programs.
+  /// The report for JSON or YAML output.
   public JsonNode document() {
     ObjectNode report = JsonMapper.shared().valueToTree(this);
     return report.put("ready", ready());
   }
 
-  /// Prints the report for people.
+  /// Prints the report as a table and a summary.
   public void print(Console console) {
     Table table =
         new Table(List.of("KIND", "NAME", "STATUS", "PHASE", "NODES ADOPTED", "ADOPTED AT"));

@@ -90,7 +90,7 @@ final class YamlEditor {
               .formatted(old, value));
     }
     String source = slice(start(scalar), end(scalar));
-    // The source lacks the value only if it is double-quoted with escapes.
+    // The source text can differ from the value only if it is double-quoted with escapes.
     edits.put(
         new Span(start(scalar), end(scalar)),
         source.contains(old) ? source.replace(old, value) : '"' + value + '"');
@@ -117,7 +117,7 @@ final class YamlEditor {
     }
   }
 
-  /// The edited text. An edit inside a removed span goes with it.
+  /// The edited text. Edits inside a removed span are dropped.
   String result() {
     StringBuilder result = new StringBuilder();
     int position = 0;
@@ -170,7 +170,7 @@ final class YamlEditor {
       } else if (keptLater) {
         edits.put(new Span(span.start(), skip(span.end(), ", \t\r\n")), "");
       } else {
-        // JSON allows no trailing comma, so the last members take the preceding one with them.
+        // JSON allows no trailing comma, so remove the comma before the last member.
         edits.put(new Span(skipBack(span.start(), ", \t\r\n"), span.end()), "");
       }
     }
@@ -213,7 +213,8 @@ final class YamlEditor {
     return node.getStartMark().orElseThrow().getIndex();
   }
 
-  /// A block collection's own end mark lies past the comments that follow it.
+  /// The end of a node's content. The parser's end mark for a block collection would include the
+  /// comments that follow it.
   private static int end(Node node) {
     Node last =
         switch (node) {

@@ -9,12 +9,10 @@ import io.nodewright.engine.status.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One node as one NodeWright sees it: what the rows are made of.
+/// One node's state for one NodeWright, from which a table row is built.
 ///
-/// @param node the node
-/// @param name of the NodeWright
-/// @param nodeWright null when it is gone, or was not asked for
-/// @param state what the node remembers of its packages
+/// @param name the NodeWright's name
+/// @param nodeWright null if it does not exist or was not read
 record NodeOfNodeWright(
     SeenNode node, String name, @Nullable NodeWrightView nodeWright, NodeState state) {
 
@@ -23,7 +21,7 @@ record NodeOfNodeWright(
     return new NodeOfNodeWright(node, name, nodeWright, states.of(node, name));
   }
 
-  /// What the node says, else what the NodeWright says of it, else `unknown`.
+  /// The node's status annotation, or else its entry in the NodeWright's status, or else `unknown`.
   String status() {
     String onNode = node.annotations().get(Keys.status(name));
     if (onNode != null) {
@@ -34,7 +32,7 @@ record NodeOfNodeWright(
     return (published == null ? Status.UNKNOWN : published).word();
   }
 
-  /// Its entries by name, then version; none when the record cannot be read.
+  /// The package entries, sorted by name and version; empty if the state annotation is malformed.
   List<PackageRecord> entries() {
     return switch (state) {
       case NodeState.Known known -> List.copyOf(known.entries().values());
@@ -46,7 +44,7 @@ record NodeOfNodeWright(
     return entries().stream().mapToInt(PackageRecord::restarts).sum();
   }
 
-  /// Complete of all, or `?` when the record cannot be read.
+  /// Complete and total packages, such as `1/2`; `?` if the state annotation is malformed.
   String progress() {
     return switch (state) {
       case NodeState.Known known -> Progress.of(known, nodeWright).shown();
@@ -58,7 +56,7 @@ record NodeOfNodeWright(
     return nodeWright != null && nodeWright.spec().nodeSelector().matches(node.labels());
   }
 
-  /// The warning for this node; empty when there is nothing to warn of.
+  /// A warning if the state annotation is malformed; otherwise empty.
   String warning() {
     return switch (state) {
       case NodeState.Known _ -> "";

@@ -8,15 +8,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Chooses nodes by patterns: an exact name where a node has it, else an expression that matches
-/// the whole name. The syntax is that of Go's regexp, which takes linear time and has neither
-/// back-references nor look-around.
+/// Selects nodes by pattern. A pattern is an exact name if such a node exists, and otherwise a
+/// regular expression that must match the whole name. The syntax is RE2, as in Go: matching takes
+/// linear time, and there are no backreferences or lookarounds.
 public final class NodePatterns {
 
   private final List<String> patterns;
   private final List<Pattern> compiled = new ArrayList<>();
 
-  /// @param patterns as on the command line
   /// @throws Failure if a pattern is invalid
   public NodePatterns(List<String> patterns) {
     this.patterns = patterns.stream().map(ResourceKind.NODE::strip).toList();
@@ -29,19 +28,18 @@ public final class NodePatterns {
     }
   }
 
-  /// What the patterns chose.
+  /// The result of matching.
   ///
-  /// @param names each once, in byte order
-  /// @param unmatched patterns that chose nothing, in their order
+  /// @param names the matching node names, sorted
+  /// @param unmatched the patterns that matched no node, in the order given
   public record Chosen(Set<String> names, List<String> unmatched) {
-    /// Copies both.
     public Chosen {
       names = java.util.Collections.unmodifiableSet(new TreeSet<>(names));
       unmatched = List.copyOf(unmatched);
     }
   }
 
-  /// Chooses from the nodes that there are.
+  /// Matches the patterns against these node names.
   public Chosen choose(Set<String> nodes) {
     Set<String> names = new TreeSet<>();
     List<String> unmatched = new ArrayList<>();
@@ -55,7 +53,7 @@ public final class NodePatterns {
     return new Chosen(names, unmatched);
   }
 
-  /// The same for a command that writes: a pattern that chooses nothing stops it.
+  /// Like [#choose], but fails if any pattern matches no node. Used by commands that modify nodes.
   public Set<String> chooseAll(Set<String> nodes) {
     Chosen chosen = choose(nodes);
     if (!chosen.unmatched().isEmpty()) {

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The rows of `node list` and `node status`, by node, then NodeWright.
+/// The rows of `node list` and `node status`, sorted by node and then by NodeWright.
 public final class NodeRows {
 
   private final List<NodeOfNodeWright> rows;
@@ -26,7 +26,7 @@ public final class NodeRows {
     this.rows = List.copyOf(rows);
   }
 
-  /// Nodes that the NodeWright selects, and those that remember something of it.
+  /// One row for each node that the NodeWright selects or has state on.
   public static NodeRows ofMembers(NodeWrightView nodeWright, Collection<SeenNode> nodes) {
     List<NodeOfNodeWright> rows = new ArrayList<>();
     States states = new States();
@@ -39,9 +39,9 @@ public final class NodeRows {
     return new NodeRows(rows);
   }
 
-  /// One row for each NodeWright that a node remembers something of.
+  /// One row for each node and each NodeWright that has state on it.
   ///
-  /// @param only the one NodeWright that is asked for; empty for all
+  /// @param only the only NodeWright to include; empty for all
   public static NodeRows ofRemembered(
       Collection<SeenNode> nodes, Map<String, NodeWrightView> nodeWrights, String only) {
     List<NodeOfNodeWright> rows = new ArrayList<>();
@@ -56,12 +56,12 @@ public final class NodeRows {
     return new NodeRows(rows);
   }
 
-  /// Records that cannot be read.
+  /// A warning for each malformed state annotation.
   public List<String> warnings() {
     return rows.stream().map(NodeOfNodeWright::warning).filter(each -> !each.isEmpty()).toList();
   }
 
-  /// `node list`.
+  /// The table of `node list`.
   public Table list(boolean wide) {
     List<String> headings = new ArrayList<>(List.of("NODE", "STATUS", "PACKAGES"));
     if (wide) {
@@ -82,7 +82,7 @@ public final class NodeRows {
     return table;
   }
 
-  /// `node list` for programs.
+  /// The JSON or YAML output of `node list`.
   public ObjectNode listDocument(String nodeWright) {
     ObjectNode document = names(Documents.object(), nodeWright);
     ArrayNode nodes = document.putArray("nodes");
@@ -99,7 +99,7 @@ public final class NodeRows {
     return document;
   }
 
-  /// `node status`.
+  /// The table of `node status`.
   public Table status() {
     Table table =
         new Table(
@@ -118,7 +118,7 @@ public final class NodeRows {
     return table;
   }
 
-  /// `node status -o wide`: a row for each package.
+  /// The table of `node status -o wide`, with a row for each package.
   public Table packages() {
     Table table =
         new Table(
@@ -149,7 +149,7 @@ public final class NodeRows {
     return table;
   }
 
-  /// `node status` for programs.
+  /// The JSON or YAML output of `node status`.
   public ArrayNode statusDocument() {
     ArrayNode document = JsonNodeFactory.instance.arrayNode();
     for (NodeOfNodeWright row : rows) {

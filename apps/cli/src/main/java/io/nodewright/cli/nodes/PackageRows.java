@@ -22,7 +22,7 @@ public final class PackageRows {
   private final List<String> warnings = new ArrayList<>();
   private final SortedSet<String> without = new TreeSet<>();
 
-  /// The package's entries on those nodes.
+  /// Collects the package's entries from these nodes.
   public PackageRows(Collection<SeenNode> nodes, String nodeWright, String packageName) {
     for (SeenNode node : nodes) {
       switch (node.state(nodeWright)) {
@@ -35,17 +35,16 @@ public final class PackageRows {
     }
   }
 
-  /// Records that cannot be read.
+  /// A warning for each malformed state annotation.
   public List<String> warnings() {
     return List.copyOf(warnings);
   }
 
-  /// Nodes without a row.
+  /// The nodes that have no readable entry for the package.
   public SortedSet<String> without() {
     return java.util.Collections.unmodifiableSortedSet(without);
   }
 
-  /// As a table.
   public Table table(boolean wide) {
     List<String> headings =
         new ArrayList<>(List.of("NODE", "PACKAGE", "VERSION", "STAGE", "STATE"));
@@ -62,7 +61,7 @@ public final class PackageRows {
     return table;
   }
 
-  /// For programs.
+  /// The rows for JSON or YAML output.
   public ArrayNode document() {
     ArrayNode document = JsonNodeFactory.instance.arrayNode();
     for (Row row : rows) {
@@ -86,7 +85,7 @@ public final class PackageRows {
     }
   }
 
-  /// Name, version, stage, state, restarts, image.
+  /// The cells for name, version, stage, state, restarts and image, in that order.
   static List<String> cells(PackageRecord entry) {
     return List.of(
         entry.ref().name(),

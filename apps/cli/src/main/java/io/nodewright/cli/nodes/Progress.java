@@ -9,15 +9,12 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How many packages are complete on a node.
-///
-/// @param complete those that are
-/// @param total all that there are to be
+/// How many of a node's packages are complete.
 public record Progress(int complete, int total) {
 
-  /// Counts; versions that the spec does not have any more never count.
+  /// Counts the packages in the spec; entries for other versions are ignored.
   ///
-  /// @param nodeWright null when it is gone: then what is recorded counts
+  /// @param nodeWright null if it was deleted, in which case the node's entries are counted
   public static Progress of(NodeState.Known state, @Nullable NodeWrightView nodeWright) {
     if (nodeWright == null) {
       long done = state.entries().values().stream().filter(Progress::complete).count();
@@ -30,7 +27,7 @@ public record Progress(int complete, int total) {
     return new Progress((int) done, nodeWright.spec().packages().size());
   }
 
-  /// As in a table.
+  /// Formats the counts, such as `1/2`.
   public String shown() {
     return complete + "/" + total;
   }

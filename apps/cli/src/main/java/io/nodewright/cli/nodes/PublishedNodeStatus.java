@@ -6,7 +6,8 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Status;
 import java.util.Map;
 
-/// Reads a node's status from the Node, for NodeWrights whose own status omits it for size.
+/// Reads a node's status from the Node itself. On large clusters, the NodeWright's status omits the
+/// per-node entries.
 public final class PublishedNodeStatus {
 
   private PublishedNodeStatus() {}
@@ -21,7 +22,7 @@ public final class PublishedNodeStatus {
     return status == Status.COMPLETE && !complete(nodeWright, state) ? Status.WAITING : status;
   }
 
-  /// Whether a node with these records runs the spec.
+  /// Whether this node state is complete for the current spec.
   public static boolean complete(NodeWrightView nodeWright, NodeState state) {
     return PackageProgress.nodeComplete(
         state, nodeWright.spec().packages(), nodeWright.deleting(), Map.of());

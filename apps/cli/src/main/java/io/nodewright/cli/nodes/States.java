@@ -6,12 +6,12 @@ import io.nodewright.engine.lifecycle.NodeState;
 import java.util.HashMap;
 import java.util.Map;
 
-/// State maps as read from nodes. Most nodes of a fleet carry the same text: each is read once.
+/// Caches parsed state annotations by their text, which is identical on most nodes of a cluster.
 final class States {
 
   private final Map<String, NodeState> byText = new HashMap<>();
 
-  /// What the node remembers of that NodeWright's packages.
+  /// The state of this NodeWright's packages on the node.
   NodeState of(SeenNode node, String nodeWright) {
     String text = node.annotations().get(Keys.nodeState(nodeWright));
     if (text == null) {

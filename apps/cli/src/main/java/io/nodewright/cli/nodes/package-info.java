@@ -1,4 +1,5 @@
-/// What is shown of nodes and their packages: choosing nodes, rows, counts.
+/// Selects nodes by name or pattern, and builds the tables and JSON that show nodes and their
+/// packages.
 @NullMarked
 package io.nodewright.cli.nodes;
 

@@ -16,7 +16,7 @@ final class ApplyPatch {
 
   /// The manifest, plus a null for each field that was applied before and is now absent.
   ///
-  /// @param stored a missing node if the object is new
+  /// @param stored the current object, or a `MissingNode` if it is new
   static ObjectNode of(ObjectNode manifest, JsonNode stored) {
     ObjectNode patch = userFields(manifest);
     addRemovals(patch, lastApplied(stored));
@@ -38,7 +38,8 @@ final class ApplyPatch {
     return result;
   }
 
-  /// Helm and server-side apply leave no annotation; the manifest then replaces the whole spec.
+  /// Helm and server-side apply leave no last-applied annotation; the manifest then replaces the
+  /// whole spec.
   private static ObjectNode lastApplied(JsonNode stored) {
     ObjectNode wholeSpec = Documents.object();
     if (stored.has("spec")) {

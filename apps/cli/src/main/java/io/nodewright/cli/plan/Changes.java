@@ -29,8 +29,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Admits the input and applies it to the model. The webhook's rules run here as well as in the dry
-/// run, so that they also cover users who may only read.
+/// Validates the manifests and applies them to the cluster model. The webhook's rules run locally
+/// as well as in the server-side dry run, so that they also cover users with read-only access.
 final class Changes {
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final String POLICY_FIELD = "deploymentPolicy";
@@ -77,7 +77,8 @@ final class Changes {
     return resources;
   }
 
-  /// A legacy object creates its target once and is read-only afterwards.
+  /// Applies a Skyhook or legacy DeploymentPolicy. It creates its converted counterpart once, and
+  /// is read-only afterwards.
   private Change migrate(PlanKind kind, ManifestObject object) {
     LegacyKind legacy = LegacyKind.named(object.kind()).orElseThrow();
     boolean migrated = !stored.get(kind, object.name()).isMissingNode();

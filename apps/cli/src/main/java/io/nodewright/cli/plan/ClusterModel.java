@@ -66,7 +66,7 @@ record ClusterModel(
         maintenance.all());
   }
 
-  /// Runs an action sequence. Returns false if it contains nothing that a rollout depends on.
+  /// Applies a sequence of actions to the model. Returns false if none of them affects a rollout.
   boolean perform(List<Action> sequence, Instant now) {
     int ignored = 0;
     for (Action action : sequence) {
@@ -119,7 +119,7 @@ record ClusterModel(
     return ignored < sequence.size();
   }
 
-  /// An existing ConfigMap is adopted with its data.
+  /// Like the operator, keeps the data of a ConfigMap that already exists.
   void createConfigMap(NodeWrightView owner, PackageSpec spec) {
     String name = Names.packageConfigMap(owner.name(), spec.ref());
     SortedMap<String, String> data =

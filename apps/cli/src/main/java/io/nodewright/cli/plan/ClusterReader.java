@@ -43,7 +43,7 @@ final class ClusterReader implements Lister {
     seen.jobs().values().forEach(jobs -> jobs.forEach(cluster.jobs()::put));
     for (NodeWrightView view : seen.nodeWrights().values()) {
       cluster.nodeWrights().add(view);
-      // Where a ConfigMap cannot be read, a config change is measured against the stored spec.
+      // If the real ConfigMaps cannot be read, config changes are detected against the stored spec.
       view.spec().packages().values().forEach(spec -> cluster.createConfigMap(view, spec));
     }
     seen.configMaps().forEach(cluster.configMaps()::put);

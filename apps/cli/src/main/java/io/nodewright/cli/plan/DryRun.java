@@ -13,12 +13,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Finds out what the API server would store for a manifest.
 record DryRun(ApiServer api, Notices notices) {
-  /// Tells a missing RBAC permission from a denial by admission, which can also be a 403.
+  /// Distinguishes a missing RBAC permission from an admission denial, which can also be a 403.
   private static final Pattern UNAUTHORIZED = Pattern.compile("cannot (create|patch) resource");
 
   /// Returns the object after the change. Without write permission it is computed locally.
   ///
-  /// @param stored a missing node if the object is new
+  /// @param stored the current object, or a `MissingNode` if it is new
   /// @throws Failure if the manifest is rejected
   ObjectNode apply(PlanKind kind, Class<?> type, ObjectNode manifest, JsonNode stored) {
     ObjectNode patch = ApplyPatch.of(manifest, stored);
@@ -29,7 +29,7 @@ record DryRun(ApiServer api, Notices notices) {
               ? api.dryRunCreate(kind.path(), merged)
               : api.dryRunMerge(kind.path() + "/" + Conversion.name(stored), patch);
       admitted.warnings().stream()
-          // The webhook cannot see the policies in the input, so the planner decides this one.
+          // The planner computes this warning itself: the webhook cannot see the input's policies.
           .filter(warning -> !warning.startsWith(ControlPlaneWarning.PREFIX))
           .forEach(warning -> notices.relay(Conversion.name(merged) + ": " + warning));
       return (ObjectNode) admitted.object();
@@ -47,12 +47,14 @@ record DryRun(ApiServer api, Notices notices) {
     }
   }
 
-  /// A manifest's integers are read into a wider type than `IntOrString` accepts.
+  /// Reparses the JSON, because a manifest's integers are read into a wider type than `IntOrString`
+  /// accepts.
   private static ObjectNode asSent(ObjectNode object) {
     return (ObjectNode) JsonMapper.shared().readTree(object.toString());
   }
 
-  /// The error for a patch that cannot be decoded quotes the whole object, with its env values.
+  /// Strips the object from a decoding error. The API server quotes all of it, including env
+  /// values.
   static String withoutObject(String error) {
     return error
         .replaceFirst("^.*(?=strict decoding error: )", "")

@@ -47,8 +47,8 @@ final class FastForward {
         && nodes(decision).containsAll(decision.podsWanted());
   }
 
-  /// Decides the round after `previous`; empty if that needs the whole cluster. Only the decisions'
-  /// node actions are valid.
+  /// Decides the round after `previous`; empty if that needs the whole cluster. Only the node
+  /// actions of the returned decisions are valid.
   List<Decision> next(Collection<Decision> previous, Instant now) {
     List<Decision> decisions = new ArrayList<>();
     Set<String> taken = new HashSet<>();
@@ -117,7 +117,8 @@ final class FastForward {
     return cluster.snapshot(nodes, nodeWrights.all(), restrict(cluster.jobs().all(), running));
   }
 
-  /// The engine would look for every node that a status names.
+  /// Limits a status to these nodes, because the engine expects every node that it names to be in
+  /// the snapshot.
   private static PublishedStatus restrict(PublishedStatus status, Set<String> nodes) {
     return status.toBuilder()
         .nodeStatus(restrict(status.nodeStatus(), nodes))

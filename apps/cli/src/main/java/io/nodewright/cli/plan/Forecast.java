@@ -32,16 +32,17 @@ import java.util.stream.Stream;
 /// is reconciled once and every running Job then succeeds. Work takes no time: the clock moves only
 /// to wait for a MaintenancePolicy.
 final class Forecast {
-  /// Far more rounds than any two Jobs are apart.
+  /// Detects a forecast that is stuck. A real rollout needs far fewer rounds between two Jobs.
   private static final int MAX_ROUNDS_WITHOUT_JOB = 1_000;
 
-  /// Far more often than a rollout repeats a stage on a node.
+  /// Detects an endless loop. A real rollout repeats a stage on a node far less often.
   private static final int MAX_RUNS_OF_A_STAGE = 50;
 
-  /// Ends the search for a time at which the windows of several policies overlap.
+  /// Limits the search for a time at which the maintenance windows of several policies overlap.
   private static final int MAX_CLOCK_JUMPS = 400;
 
-  /// Waits that end by themselves, unless they are still there at the end.
+  /// Wait reasons that normally clear by themselves. They count as blockers only if they remain
+  /// when the forecast ends.
   private static final Set<Reason> DELAYS =
       EnumSet.of(
           Reason.WAITS_FOR_ORDER,
@@ -68,7 +69,7 @@ final class Forecast {
   private int jumpsWithoutJob;
 
   /// @param rollouts in priority order
-  /// @param unfinished NodeWrights that end in a wait
+  /// @param unfinished the NodeWrights that are still waiting when the forecast ends
   record Result(
       List<RolloutLog> rollouts,
       Set<String> unfinished,
@@ -87,7 +88,8 @@ final class Forecast {
   }
 
   Result run() {
-    // With reapplyOnReboot, a reboot concerns every NodeWright on the node.
+    // With reapplyOnReboot, a reboot affects every NodeWright on the node, so fast-forwarding is
+    // unsafe.
     return cluster.settings().reapplyOnReboot() ? runWithoutFastForward() : run(this::fastForward);
   }
 
@@ -207,8 +209,8 @@ final class Forecast {
         reportedWaits.computeIfAbsent(view.name(), _ -> EnumSet.noneOf(Reason.class));
     Set<Reason> found = EnumSet.noneOf(Reason.class);
     boolean unblocked = false;
-    // Routine waits cover nearly every node. The only one of interest, ordering, shows at the
-    // start.
+    // Routine waits apply to nearly every node. Only the wait for an earlier NodeWright is of
+    // interest, and it appears before any stage has run.
     Severity minimum = log.ranStages() ? Severity.HELD : Severity.ROUTINE;
     Collection<Verdict> current = Verdicts.perNode(decision.verdicts(), minimum);
     windows.add(view.name(), current, now);

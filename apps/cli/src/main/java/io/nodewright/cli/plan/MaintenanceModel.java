@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/// The MaintenancePolicies of a forecast. Their health checks pass.
+/// The MaintenancePolicies of a forecast. Their health checks are assumed to pass.
 final class MaintenanceModel {
   private final Store<MaintenancePolicyView> policies = new Store<>();
   private Instant deadline = Instant.MAX;
@@ -31,7 +31,8 @@ final class MaintenanceModel {
     policies.put(wanted.name(), wanted.withStatus(before.status()));
   }
 
-  /// Stores the engine's allocation of slots. Returns whether it changed anything.
+  /// Runs the engine's allocation of maintenance slots and stores the result. Returns whether
+  /// anything changed.
   boolean allocate(
       FleetSnapshot snapshot, NodeModel nodes, Collection<Decision> decisions, Instant now) {
     Map<String, List<String>> wanted =
@@ -46,14 +47,15 @@ final class MaintenanceModel {
     return !allocation.updates().isEmpty() || !allocation.unverified().isEmpty();
   }
 
-  /// The next deadline, if a window has yet to open or a slot to expire.
+  /// The next time to reevaluate the policies, if a window has yet to open or a slot has yet to
+  /// expire.
   Optional<Instant> nextOpening() {
     return Optional.of(deadline)
         .filter(time -> time.isBefore(Instant.MAX))
         .filter(_ -> all().values().stream().anyMatch(policy -> opensLater(policy.status())));
   }
 
-  /// Reports the checks that the forecast takes for granted, and those that fail now.
+  /// Reports the health checks that the forecast assumes to pass, and those that currently fail.
   void reportHealthChecks(Notices notices) {
     for (MaintenancePolicyView policy : all().values()) {
       if (policy.spec().nodeChecks().isEmpty() && policy.spec().prometheusChecks().isEmpty()) {

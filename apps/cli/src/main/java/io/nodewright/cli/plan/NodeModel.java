@@ -25,7 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.core.JsonPointer;
 
-/// The nodes of a forecast. They take the patches that the operator would send.
+/// The nodes of a forecast. The patches that the operator would send are applied to them.
 final class NodeModel {
   private final NodeViews reader = new NodeViews();
   private final Map<String, Node> objects = new HashMap<>();
@@ -33,7 +33,8 @@ final class NodeModel {
   private final Set<String> cordoned = new HashSet<>();
 
   void add(Node node) {
-    // Most of a Node's size. Field managers matter only for an existing cordon.
+    // Save memory: images are most of a Node's size, and managedFields matter only if it is
+    // cordoned.
     node.getStatus().setImages(List.of());
     // Volumes are assumed to detach with their pods.
     node.getStatus().setVolumesAttached(List.of());
@@ -62,7 +63,7 @@ final class NodeModel {
     return selected;
   }
 
-  /// How many nodes the operator holds cordoned.
+  /// The number of nodes that the operator has cordoned.
   int cordoned() {
     return cordoned.size();
   }

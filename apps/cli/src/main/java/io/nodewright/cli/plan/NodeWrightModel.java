@@ -19,8 +19,8 @@ final class NodeWrightModel {
     return views.all();
   }
 
-  /// Takes the spec and the pause and disable switches, and returns whether they changed. The
-  /// status stays as it was read with the nodes.
+  /// Applies the spec and the pause and disable flags, and returns whether they changed. Keeps the
+  /// status, which was read together with the nodes.
   boolean apply(NodeWrightView wanted) {
     NodeWrightView before = views.find(wanted.name()).orElse(wanted);
     return store(

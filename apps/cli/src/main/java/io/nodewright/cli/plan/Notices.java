@@ -17,7 +17,8 @@ final class Notices {
     warnings.add(message);
   }
 
-  /// Adds a warning of the API server, unless the plan finds the same itself.
+  /// Adds a warning from the API server. It is dropped if the plan produces the same warning
+  /// itself.
   void relay(String message) {
     relayed.add(message);
   }
@@ -47,7 +48,8 @@ final class Notices {
         .toList();
   }
 
-  /// The details after a semicolon can differ between two clocks, and the server may truncate them.
+  /// The part of a warning used to detect duplicates. The details after the semicolon may depend on
+  /// the current time, and the server may truncate them.
   private static String finding(String warning) {
     return warning.split(";", 2)[0];
   }

@@ -6,10 +6,10 @@ import java.util.Map;
 
 /// The result of `plan`. Component names are the keys of its JSON output.
 ///
-/// @param blockers what needs a person or a workload to act
-/// @param waits what delays a rollout but ends by itself
+/// @param blockers waits that end only when a person or a workload acts
+/// @param waits delays that end by themselves
 /// @param windows the MaintenancePolicies whose windows a rollout waits for
-/// @param unchecked what could not be read or predicted
+/// @param unchecked anything that could not be read or predicted
 public record Plan(
     Summary summary,
     List<Resource> resources,
@@ -34,10 +34,9 @@ public record Plan(
       int evictions,
       int maxNodesDown) {}
 
-  /// An object of the input.
+  /// An object in the input, and how it changes.
   public record Resource(String kind, String name, Change change) {}
 
-  /// What happens to an object.
   public enum Change {
     CREATE,
     UPDATE,
@@ -50,9 +49,9 @@ public record Plan(
     }
   }
 
-  /// What one NodeWright does.
+  /// The predicted rollout of one NodeWright.
   ///
-  /// @param finishes whether it reaches its end once the pods that block drains are gone
+  /// @param finishes whether it completes once the pods that block drains are gone
   public record Rollout(
       String nodeWright,
       boolean finishes,
@@ -63,7 +62,7 @@ public record Plan(
       List<Batch> batches,
       List<Eviction> evictions) {}
 
-  /// Nodes that do the same work.
+  /// Nodes that run the same stages and interrupts.
   ///
   /// @param stages in order, by `package:version`
   /// @param interrupts in order, after merging
@@ -73,20 +72,21 @@ public record Plan(
   /// One interrupt of a node.
   public record Disruption(String type, List<String> services) {}
 
-  /// Nodes that are admitted together.
+  /// Nodes that start together.
   ///
-  /// @param started whether they were admitted before the plan was made
+  /// @param started whether the batch was already running when the plan was made
   public record Batch(String compartment, boolean started, List<String> nodes) {}
 
   /// A pod that a drain evicts or deletes.
   public record Eviction(String node, String namespace, String name) {}
 
-  /// When a MaintenancePolicy opens next.
+  /// When a MaintenancePolicy's windows open next.
   ///
-  /// @param openings the next three, in RFC 3339 and UTC
+  /// @param openings the next three start times, in RFC 3339 and UTC
   public record NextWindows(String maintenancePolicy, List<String> openings) {}
 
-  /// A wait reason and its nodes; none if it applies to the whole NodeWright.
+  /// A wait reason and the nodes that it affects. `nodes` is empty if it affects the whole
+  /// NodeWright.
   public record Hold(
       String nodeWright, String reason, String message, String remedy, List<String> nodes) {}
 }

@@ -7,7 +7,7 @@ import io.nodewright.cli.migrate.ManifestObject;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The kinds that a plan takes. Policies come first, because NodeWrights refer to them.
+/// The resource kinds that `plan` accepts. Policies come first, because NodeWrights refer to them.
 enum PlanKind {
   DEPLOYMENT_POLICY("DeploymentPolicy", "deploymentpolicies"),
   MAINTENANCE_POLICY("MaintenancePolicy", "maintenancepolicies"),

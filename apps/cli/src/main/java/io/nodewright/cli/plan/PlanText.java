@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// Renders a plan for people. Long lists are shortened unless the format is wide.
+/// Renders a plan as text. Long lists are shortened unless the format is wide.
 public final class PlanText {
   private static final int NAMES = 6;
   private static final int ROWS = 10;
@@ -20,7 +20,7 @@ public final class PlanText {
     this.wide = format == Format.WIDE;
   }
 
-  /// The summary, then what needs attention, then each rollout.
+  /// Renders the summary, then blockers, waits and warnings, then each rollout.
   public static List<String> lines(Plan plan, Format format) {
     PlanText text = new PlanText(format);
     text.summary(plan);

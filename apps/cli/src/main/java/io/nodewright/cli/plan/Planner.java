@@ -19,7 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Reads the cluster, applies the input to a model of it, runs the forecast and sums it up.
+/// Reads the cluster, applies the input to a model of it, runs the forecast and summarizes the
+/// result.
 public final class Planner {
   private static final String ENFORCE = "pod-security.kubernetes.io/enforce";
 
@@ -45,7 +46,7 @@ public final class Planner {
     }
   }
 
-  /// Sends only reads and dry runs.
+  /// Computes the plan, sending only reads and dry runs.
   ///
   /// @throws Failure if the input is rejected, or Nodes or NodeWrights cannot be read
   public static Plan plan(ApiServer api, Operators operators, PlanInput input, Instant now) {
@@ -136,7 +137,7 @@ public final class Planner {
         || inInput(PlanKind.DEPLOYMENT_POLICY, view.spec().deploymentPolicy());
   }
 
-  /// Such a policy can hold any NodeWright.
+  /// Whether the input has a MaintenancePolicy, which can block any NodeWright.
   private boolean hasMaintenancePolicy() {
     return resources.stream()
         .anyMatch(each -> each.kind().equals(PlanKind.MAINTENANCE_POLICY.kind()));

@@ -39,7 +39,7 @@ final class PodModel {
     this.denials = denials;
   }
 
-  /// Shows the engine the pods of these nodes. Returns whether any node is new.
+  /// Includes the pods of these nodes in later snapshots. Returns whether any node was newly added.
   boolean watch(String nodeWright, Set<String> nodes, Instant now) {
     for (String node : nodes) {
       byNode.computeIfAbsent(
@@ -59,7 +59,8 @@ final class PodModel {
     watched.values().forEach(nodes -> nodes.forEach(node -> onNodes.put(node, on(node))));
     SortedMap<String, PodsSeen.Guarded> guarded = new TreeMap<>();
     for (NodeWrightView each : nodeWrights) {
-      // The engine also finds protected pods among a watched node's pods.
+      // An empty map suffices: the engine also looks for protected pods among each watched node's
+      // pods.
       guarded.put(each.name(), new PodsSeen.Guarded(each.spec().protectedPods(), ByName.empty()));
     }
     return new PodsSeen(onNodes, guarded, ByName.copyOf(refused));
@@ -101,7 +102,7 @@ final class PodModel {
     return denial.isEmpty();
   }
 
-  /// Removes the pods behind a wait, as if somebody had dealt with them, so that the forecast can
+  /// Removes the pods that cause a wait, as if a user had dealt with them, so that the forecast can
   /// show the rest of the rollout. Returns false if no pod causes the wait.
   boolean unblock(Verdict.Reason reason, NodeView node, NodeWrightView nodeWright) {
     String name = node.name();

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Warnings about valid NodeWrights that are easy to regret.
+/// Warnings about NodeWright specs that are valid but risky.
 final class Risks {
   private Risks() {}
 

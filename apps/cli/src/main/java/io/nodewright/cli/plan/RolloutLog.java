@@ -76,14 +76,14 @@ final class RolloutLog {
     return !work.isEmpty();
   }
 
-  /// Omits batches in which nothing runs, such as that of nodes which failed earlier.
+  /// The batches in which a stage runs. Omits others, such as a batch of nodes that failed earlier.
   List<Plan.Batch> batches() {
     return batches.stream()
         .filter(batch -> batch.nodes().stream().anyMatch(work::containsKey))
         .toList();
   }
 
-  /// Largest first.
+  /// Groups the nodes by the work that they do, largest group first.
   List<Plan.Group> groups() {
     Map<Work, List<String>> nodes = new LinkedHashMap<>();
     work.forEach((node, done) -> nodes.computeIfAbsent(done, _ -> new ArrayList<>()).add(node));
@@ -113,7 +113,8 @@ final class RolloutLog {
     previous = status;
   }
 
-  /// A node that its batch skipped can join the next one in the same write, with a later position.
+  /// A node that was skipped in its batch can join the next batch in the same status write. It is
+  /// recognized by its later position in the node order.
   private boolean newlyAdmitted(String node, PublishedStatus status) {
     return !previous.nodePriority().containsKey(node)
         || (awaitingWork.containsKey(node)

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Views by name. Hands out the same immutable map until something changes, which lets the engine
+/// Objects by name. Returns the same immutable map until something changes, which lets the engine
 /// reuse its caches.
 final class Store<V> {
   private final SortedMap<String, V> views = new TreeMap<>();

@@ -23,10 +23,10 @@ final class StoredResources {
   StoredResources(ApiServer api, Notices notices) {
     this.api = api;
     this.notices = notices;
-    collections.put(PlanKind.NODEWRIGHT.path(), list(PlanKind.NODEWRIGHT.path())); // required
+    collections.put(PlanKind.NODEWRIGHT.path(), list(PlanKind.NODEWRIGHT.path())); // must succeed
   }
 
-  /// A missing node if there is no such object.
+  /// Returns a `MissingNode` if there is no such object.
   JsonNode get(PlanKind kind, String name) {
     return collection(kind.kind(), kind.path()).getOrDefault(name, MissingNode.getInstance());
   }

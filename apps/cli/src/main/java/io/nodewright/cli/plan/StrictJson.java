@@ -13,8 +13,8 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Finds unknown fields and wrong types when the API server cannot be asked. The API types ignore
-/// unknown fields, so a mistyped `nodeSelectors` would otherwise select every node.
+/// Finds unknown fields and wrong types when a server-side dry run is not permitted. The API types
+/// ignore unknown fields, so a mistyped `nodeSelectors` would otherwise select every node.
 final class StrictJson {
   private static final JsonMapper MAPPER =
       JsonMapper.builder()

@@ -23,7 +23,8 @@ final class WindowLog {
     this.cluster = cluster;
   }
 
-  /// Records every closed policy of the nodes that wait for a window. A wait names only the first.
+  /// Records every policy that selects a waiting node and has no open window. The wait reason
+  /// itself names only the first such policy.
   void add(String nodeWright, Collection<Verdict> waits, Instant now) {
     List<NodeView> held =
         waits.stream()

@@ -18,7 +18,8 @@ import org.commonmark.node.Code;
 import org.commonmark.node.Link;
 import org.junit.jupiter.api.Test;
 
-/// Everything that the manual refers to exists. External links are not fetched.
+/// Checks that every link, path, command and test that the manual mentions exists. External links
+/// are not fetched.
 class ManualTest {
   private static final Pattern REPOSITORY_PATH =
       Pattern.compile("(?<![\\w/.])(?:docs|samples)/[\\w/.#-]*\\w");

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/// What resets and reruns leave of the work that a node is owed.
+/// Checks which pending work and node order survive a reset or rerun.
 class NodeChangesTest {
 
   private static final String OWED =

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/// Fast-forwarding never changes a forecast.
+/// Checks that fast-forwarding never changes the result of a forecast.
 class ForecastTest {
   private static final int NODES = 9;
   private static final String POLICY =

@@ -22,13 +22,15 @@ final class HostCheck {
     last = new Step("", "", firstBoot, 0, new TreeMap<>());
   }
 
-  /// @param interrupt the package's own interrupt
+  /// Returns the differences between the host and the spec.
+  ///
+  /// @param interrupt the interrupt that the package itself declares
   static List<String> differences(HostState host, Spec spec, Interrupt interrupt) {
     HostCheck check = new HostCheck(host);
     host.steps().forEach(check::replay);
     check.replayInterrupts(host.bootId(), host.calls().size());
     check.compare("files", spec.files(), host.files(), _ -> true);
-    // An uninstall declares only the package's own interrupt.
+    // An uninstall triggers only the package's own interrupt, not config interrupts.
     Predicate<String> declared =
         file ->
             file.equals(TestPackage.VERSION)
@@ -41,7 +43,7 @@ final class HostCheck {
 
   private void replay(Step step) {
     replayInterrupts(step.bootId(), step.calls());
-    // A first install declares no config interrupt, so its config counts as in effect.
+    // A first install triggers no config interrupt, so its config counts as in effect.
     if (last.files().keySet().stream().noneMatch(HostCheck::declaresInterrupt)) {
       takeEffect(step.files(), HostCheck::declaresInterrupt);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Shows that the checks of the sequences find faults, which a correct operator never does.
+/// Shows that the host checks detect faults, since a correct operator never makes them fail.
 class HostCheckTest {
   private static final Spec INSTALLED =
       Spec.initial(new TreeMap<>(Map.of("kernel.a", "v0", "service.a", "v0")));
@@ -47,7 +47,7 @@ class HostCheckTest {
             KERNEL,
             NOT_IN_EFFECT),
         arguments(
-            "a revert after the reboot needs another",
+            "a revert after the reboot needs another reboot",
             installed().step(KERNEL).reboot().step(INSTALLED),
             INSTALLED,
             NOT_IN_EFFECT),

@@ -12,9 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// What a host has, and what has happened to it.
+/// A host's current files, and its history of package steps and `systemctl` calls.
 ///
-/// @param files the package's files, by name
+/// @param files the contents of the package's files, by name
 /// @param calls the arguments of each call of `systemctl`
 record HostState(
     SortedMap<String, String> files, String bootId, List<Step> steps, List<String> calls) {
@@ -37,7 +37,7 @@ record HostState(
     }
   }
 
-  /// Reads a host that is up.
+  /// Reads the state of a host, which must be running.
   static HostState read(SandboxNode node) throws IOException {
     SortedMap<String, String> files = new TreeMap<>();
     Path directory = node.file(TestPackage.DIRECTORY);

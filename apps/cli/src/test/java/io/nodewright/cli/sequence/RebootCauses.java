@@ -3,15 +3,15 @@ package io.nodewright.cli.sequence;
 import java.util.List;
 import java.util.Map;
 
-/// Counts the causes for a reboot that one host has had since the NodeWright was last Ready.
+/// Counts the changes that justify rebooting one host, since the NodeWright was last Ready.
 final class RebootCauses {
   private final Interrupt interrupt;
   private int causes;
   private int earlierReboots;
 
-  /// Starts with the first install.
+  /// Counts the first install as the first change.
   ///
-  /// @param interrupt the package's own interrupt
+  /// @param interrupt the interrupt that the package itself declares
   RebootCauses(Interrupt interrupt) {
     this.interrupt = interrupt;
     add(interrupt == Interrupt.REBOOT);
@@ -42,7 +42,7 @@ final class RebootCauses {
   }
 
   /// Any change may cancel the Job of an earlier reboot before its result is recorded. That reboot
-  /// is then still owed, and runs again.
+  /// is then still pending, and runs again.
   private void add(boolean declaresReboot) {
     if (declaresReboot || causes > 0) {
       causes++;

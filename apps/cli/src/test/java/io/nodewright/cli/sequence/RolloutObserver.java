@@ -51,7 +51,7 @@ final class RolloutObserver implements AutoCloseable {
     nodes = client.nodes().withLabel(Manifests.POOL, name).inform(onChange(this::nodeChanged));
   }
 
-  /// Counts moments and idle time from now.
+  /// Resets the milestone and the idle timer.
   synchronized void restart() {
     hosts.forEach(host -> stepsBefore.put(host.name(), HostState.steps(host).size()));
     callsBefore = calls();
@@ -59,7 +59,7 @@ final class RolloutObserver implements AutoCloseable {
     changed();
   }
 
-  /// The latest moment that any node has reached since the restart. Never [Moment#SETTLED].
+  /// The latest milestone that any node has reached since [#restart]. Never [Moment#SETTLED].
   synchronized Moment reached() {
     for (SandboxNode host : hosts) {
       HostState.steps(host).stream()

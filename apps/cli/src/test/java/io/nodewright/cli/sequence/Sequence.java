@@ -4,8 +4,9 @@ import java.util.List;
 
 /// A rollout and the actions that a user takes during it.
 ///
-/// @param interrupt the package's own interrupt
-/// @param budgeted whether the NodeWright has a budget of its own, besides the MaintenancePolicy
+/// @param interrupt the interrupt that the package itself declares
+/// @param budgeted whether the NodeWright has an `interruptionBudget`, besides the
+///   MaintenancePolicy
 public record Sequence(
     long seed, int nodes, Interrupt interrupt, boolean budgeted, Spec initial, List<Step> steps) {
 
@@ -30,7 +31,8 @@ public record Sequence(
     return "seed-" + seed;
   }
 
-  /// One node always has to wait, so that every change has a middle.
+  /// One node always has to wait, so that every rollout has a phase in which only some nodes are
+  /// updated.
   int maxUnavailable() {
     return nodes - 1;
   }

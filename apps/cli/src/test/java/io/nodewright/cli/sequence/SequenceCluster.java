@@ -21,7 +21,7 @@ public final class SequenceCluster implements AutoCloseable {
   private final Plugin plugin;
   private final AtomicInteger usedNodes = new AtomicInteger();
 
-  /// Starts it in `folder`, with enough nodes to run each of `sequences` once.
+  /// Starts the cluster in `folder`, with enough nodes to run each of `sequences` once.
   public SequenceCluster(Path folder, List<Sequence> sequences, Plugin plugin) throws IOException {
     this.plugin = plugin;
     int nodes = sequences.stream().mapToInt(Sequence::nodes).sum();

@@ -26,7 +26,8 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/// Draws a sequence from a seed. Any change to the draws changes what every seed means.
+/// Generates a random sequence from a seed. Changing the random draws changes the sequence of every
+/// seed.
 final class SequenceGenerator {
   static final int ACTIONS = 6;
 
@@ -84,12 +85,12 @@ final class SequenceGenerator {
     moments.addAll(Collections.nCopies(3, Moment.CONFIG_STEP_RAN));
     moments.addAll(Collections.nCopies(2, Moment.HOST_INTERRUPTED));
     moments.addAll(Collections.nCopies(1, Moment.NODE_UNCORDONED));
-    // Most faults need a host that already has the package.
+    // Usually let the first install finish: most bugs need a host that already has the package.
     moments.addAll(Collections.nCopies(steps.isEmpty() ? 15 : 2, Moment.SETTLED));
     return pick(moments);
   }
 
-  /// Favors actions that undo an earlier one, which would otherwise be rare in so few draws.
+  /// Favors actions that undo an earlier one, which would otherwise be rare in so short a sequence.
   private UserAction action() {
     List<UserAction> actions = new ArrayList<>();
     String value = "v" + (steps.size() + 1);

@@ -21,13 +21,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Runs one sequence, and compares the hosts with the spec whenever it has waited until Ready.
+/// Runs one sequence, and compares the hosts with the spec each time it sees the NodeWright Ready.
 final class SequenceRun implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /// Idle time that ends a wait when the rollout may be held. If it is too short, an action merely
-  /// happens earlier.
+  /// How long to wait without activity when the rollout is expected to be blocked. If this is too
+  /// short, the next action merely happens earlier.
   private static final Duration HELD = Duration.ofSeconds(3);
 
   /// Idle time after which a rollout is stalled. The operator's longest timers here take 30 s.

@@ -57,7 +57,7 @@ final class User {
     apply(spec);
   }
 
-  /// Returns the message if the webhook or the plugin refuses the action by design.
+  /// Returns the error message if the webhook or the plugin rejects the action by design.
   Optional<String> perform(UserAction action) {
     switch (action) {
       case Edit edit -> {

@@ -1,6 +1,7 @@
 package io.nodewright.cli.sequence;
 
-/// Something that a user does during a rollout. Nodes are given by their index in the sequence.
+/// Something that a user does during a rollout. Nodes are identified by their index in the
+/// sequence's node pool.
 sealed interface UserAction {
   /// An edit of the NodeWright.
   sealed interface Edit extends UserAction {}
@@ -19,7 +20,7 @@ sealed interface UserAction {
 
   record UpgradeToFailingVersion() implements Edit {}
 
-  /// Goes to the next lower working version, and ends an uninstall.
+  /// Changes to the next lower working version, and cancels any requested uninstall.
   record Downgrade() implements Edit {}
 
   record Uninstall() implements Edit {}
