@@ -169,7 +169,7 @@ public final class ChartRelease {
                 "--kubeconfig=" + sandbox.kubeconfig(),
                 "--namespace=" + NAMESPACE,
                 "--no-hooks",
-                "--take-ownership", // of CRDs from Sandbox.installKinds
+                "--take-ownership", // adopts CRDs from Sandbox.installCrds
                 "--set=controllerManager.manager.agent.repository=nodewright.local/agent"));
     values.forEach(value -> command.add("--set=" + value));
     command.add("--set=controllerManager.replicas=0");

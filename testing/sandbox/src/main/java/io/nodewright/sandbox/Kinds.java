@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 
-/// The product's custom resource definitions, as the class path has them.
+/// Installs the NodeWright CRDs from the class path.
 final class Kinds {
   private static final List<String> FILES =
       List.of(
@@ -20,7 +20,7 @@ final class Kinds {
 
   private Kinds() {}
 
-  /// Installs those that are there; returns when the API server serves them.
+  /// Installs each CRD that is on the class path, and waits until it is established.
   static void install(KubernetesClient client) throws IOException {
     for (String file : FILES) {
       try (InputStream yaml = Kinds.class.getClassLoader().getResourceAsStream(file)) {
@@ -40,7 +40,7 @@ final class Kinds {
   }
 
   private static boolean served(CustomResourceDefinition definition) {
-    // A definition that was just stored has no conditions yet.
+    // A CRD that was just created has no conditions yet.
     return definition.getStatus() != null
         && definition.getStatus().getConditions() != null
         && definition.getStatus().getConditions().stream()

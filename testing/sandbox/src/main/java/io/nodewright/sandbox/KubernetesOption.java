@@ -15,7 +15,6 @@ public final class KubernetesOption {
           "Kubernetes version: ${COMPLETION-CANDIDATES} (default: $NODEWRIGHT_KUBERNETES, or the newest).")
   private @Nullable KubernetesVersion version;
 
-  /// The selected version.
   public KubernetesVersion version() {
     return version == null ? SandboxOptions.defaultKubernetes() : version;
   }

@@ -28,7 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/// The nodes of a sandbox that have hosts of their own.
+/// The sandbox nodes that run pods as local processes, unlike hollow nodes.
 final class LocalNodes implements AutoCloseable {
   private final SandboxOptions options;
   private final KubernetesClient client;
@@ -59,9 +59,10 @@ final class LocalNodes implements AutoCloseable {
             folder().resolve("images"), new ImageInbox(folder().resolve("offered-images")));
   }
 
-  /// Boots all of them and adds them to the cluster.
+  /// Boots the nodes and registers them with the API server.
   ///
-  /// @throws IllegalStateException when this computer does not allow it; the text says what to do
+  /// @throws IllegalStateException if this machine does not allow user namespaces; the message says
+  ///   how to enable them
   void boot() throws IOException {
     if (options.nodes() == 0) {
       return;
@@ -84,12 +85,10 @@ final class LocalNodes implements AutoCloseable {
     }
   }
 
-  /// The images that their pods can use.
   ImageStore images() {
     return images;
   }
 
-  /// The node called `name`.
   SandboxNode node(String name) {
     SandboxNode node = nodes.get(name);
     if (node == null) {
@@ -108,7 +107,7 @@ final class LocalNodes implements AutoCloseable {
     }
   }
 
-  /// All at once: each waits for programs of its own most of the time.
+  /// Boots the nodes in parallel, because a boot mostly waits for child processes.
   private List<NodeIdentity> bootAll(UserNamespace made) throws IOException {
     List<Future<NodeIdentity>> booting = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -159,7 +158,7 @@ final class LocalNodes implements AutoCloseable {
     return options.folder().toAbsolutePath();
   }
 
-  /// What the cluster learns of a host's reboots.
+  /// Reports a host's shutdowns and reboots in its Node's status.
   private final class Reboots implements Host.BootListener {
     private final NodeIdentity identity;
 

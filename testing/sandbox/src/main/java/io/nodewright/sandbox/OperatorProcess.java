@@ -13,10 +13,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// The operator as a process of its own, from this JVM's class path: what can be killed at any
-/// moment and started again.
+/// The operator, run as a child process that a test can kill and restart at any time.
 public final class OperatorProcess implements AutoCloseable {
-  /// The namespace that the operator works in.
+  /// The operator's default namespace in a sandbox.
   public static final String NAMESPACE = "nodewright";
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -30,7 +29,8 @@ public final class OperatorProcess implements AutoCloseable {
   private final Command command;
   private Process process;
 
-  /// Evaluated at each start, because an AOT cache may have been created since the last.
+  /// Supplies the command line. Evaluated at each start, because an AOT cache may have been created
+  /// since the previous one.
   interface Command {
     List<String> get() throws IOException;
   }
@@ -48,20 +48,18 @@ public final class OperatorProcess implements AutoCloseable {
     this.process = launch();
   }
 
-  /// Starts an operator for `sandbox`. Its namespace is made first, its kinds are not.
+  /// Starts an operator for `sandbox`. Creates its namespace, but does not install the CRDs.
   ///
-  /// @param agentImage the reference of the agent's image
-  /// @param settings more of its environment; wins over what is set here
+  /// @param settings environment variables that override the defaults
   public static OperatorProcess start(
       Sandbox sandbox, String agentImage, Map<String, String> settings) throws IOException {
     return replica(sandbox, "operator", agentImage, settings);
   }
 
-  /// Starts one of several operators for `sandbox`, each with ports, a log and a name of its own.
+  /// Starts one of several operator replicas, each with its own ports and log.
   ///
-  /// @param name of this one
-  /// @param agentImage the reference of the agent's image
-  /// @param settings more of its environment; wins over what is set here
+  /// @param name the replica's `HOSTNAME`, which also names its log file
+  /// @param settings environment variables that override the defaults
   public static OperatorProcess replica(
       Sandbox sandbox, String name, String agentImage, Map<String, String> settings)
       throws IOException {
@@ -94,55 +92,53 @@ public final class OperatorProcess implements AutoCloseable {
     return new OperatorProcess(sandbox.folder(), sandbox.kubeconfig(), name, environment, command);
   }
 
-  /// Whether it runs.
+  /// Whether the process is running.
   public synchronized boolean alive() {
     return process.isAlive();
   }
 
-  /// Whether it has seen all that there is, as its probe says.
+  /// Whether the readiness probe succeeds.
   public boolean ready() {
     return program.ready();
   }
 
-  /// Its process id, or that of its last run.
+  /// The PID of the current or most recent run.
   public synchronized long pid() {
     return process.pid();
   }
 
-  /// Its output, that of all its runs.
+  /// The file with the combined output of all runs.
   public Path log() {
     return log;
   }
 
-  /// Where it says whether it is ready, as `host:port`.
+  /// The address of the health probes, as `host:port`.
   public String probeAddress() {
     return environment.getOrDefault("PROBE_PORT", "");
   }
 
-  /// Where it serves metrics, as `host:port`; `0` if metrics are disabled.
+  /// The address of the metrics endpoint, as `host:port`; `0` if metrics are disabled.
   public String metricsAddress() {
     return environment.getOrDefault("METRICS_PORT", "0");
   }
 
-  /// Makes later starts of operators of this build take less, by one start beside this one that
-  /// ends again. Takes some seconds the first time and nothing after that.
+  /// Creates an AOT cache that speeds up later starts of this build's operator, by briefly running
+  /// a second instance. Takes a few seconds, or no time if the cache exists.
   public void trainStarts() throws IOException {
     Map<String, String> beside = new TreeMap<>(environment);
     for (String port : List.of("PROBE_PORT", "METRICS_PORT", "WEBHOOK_PORT")) {
       beside.put(port, freeAddress());
     }
-    beside.put("KUBECONFIG", kubeconfig.toString()); // whatever this one is told to go by
+    beside.put("KUBECONFIG", kubeconfig.toString()); // the admin kubeconfig, even if this replica uses another
     new OperatorProgram(folder, beside).makeCache();
   }
 
-  /// Tells it to end, as a kubelet does (SIGTERM); returns at once.
+  /// Sends SIGTERM without waiting.
   public synchronized void terminate() {
     process.destroy();
   }
 
-  /// Waits until it has ended.
-  ///
-  /// @return its exit code
+  /// Waits for the process to exit, and returns its exit code.
   public int awaitEnd() {
     Process ending;
     synchronized (this) {
@@ -151,20 +147,20 @@ public final class OperatorProcess implements AutoCloseable {
     return ending.onExit().join().exitValue();
   }
 
-  /// Kills it at once (SIGKILL); returns when it is gone.
+  /// Sends SIGKILL and waits for the process to exit.
   public synchronized void kill() {
     process.destroyForcibly();
     process.onExit().join();
   }
 
-  /// Starts it again, unless it runs.
+  /// Starts the operator again, unless it is running.
   public synchronized void restart() throws IOException {
     if (!process.isAlive()) {
       process = launch();
     }
   }
 
-  /// Asks it to end, and after a while makes it end.
+  /// Sends SIGTERM, then SIGKILL if the process has not exited after 10 seconds.
   @Override
   public synchronized void close() {
     process.destroy();
@@ -188,7 +184,7 @@ public final class OperatorProcess implements AutoCloseable {
     return started;
   }
 
-  /// An address of this computer where nobody listens, as `host:port`.
+  /// Reserves a free loopback address, as `host:port`.
   public static String freeAddress() throws IOException {
     return "127.0.0.1:" + FreePorts.reserve();
   }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The operator of this build as a Java program, from this JVM's class path.
+/// Builds the operator's command line, probes its readiness and creates its AOT cache.
 final class OperatorProgram {
   private static final String MAIN = "io.nodewright.operator.OperatorMain";
   private static final Duration READY_WITHIN = Duration.ofSeconds(30);
@@ -30,8 +30,7 @@ final class OperatorProgram {
 
   private final Map<String, String> environment;
 
-  /// @param folder the sandbox's
-  /// @param environment of the operator
+  /// @param folder the sandbox directory
   OperatorProgram(Path folder, Map<String, String> environment) {
     this.folder = folder;
     this.environment = environment;
@@ -47,12 +46,13 @@ final class OperatorProgram {
     return command;
   }
 
-  /// Makes a start cache, unless there is one.
+  /// Creates the AOT cache, unless it exists.
   void makeCache() throws IOException {
     StartCache.of(CACHES, jvm(), currentBuild(), this::train);
   }
 
-  /// One start against the sandbox's API server, and a clean end, which gives the lease back.
+  /// The AOT training run: starts the operator, then stops it cleanly so that it releases its
+  /// lease.
   private void train(String argument) throws IOException {
     List<String> words = new ArrayList<>(jvm());
     words.add(1, argument);
@@ -66,14 +66,14 @@ final class OperatorProgram {
           READY_WITHIN,
           () -> !process.isAlive() || ready());
     } catch (IllegalStateException e) {
-      process.destroyForcibly(); // no cache then; the log says more
+      process.destroyForcibly(); // continue without a cache; the training log has the cause
       return;
     }
     process.destroy();
     StartCache.awaitEnd(process);
   }
 
-  /// Whether it has seen all that there is, as its probe says.
+  /// Whether the readiness probe succeeds.
   boolean ready() {
     URI probe = URI.create("http://" + environment.get("PROBE_PORT") + "/readyz");
     try {
@@ -81,7 +81,7 @@ final class OperatorProgram {
       asked.setReadTimeout((int) PROBE_TIMEOUT.toMillis());
       return asked.getResponseCode() == HttpURLConnection.HTTP_OK;
     } catch (IOException e) {
-      return false; // not there yet
+      return false; // not listening yet
     }
   }
 
@@ -99,14 +99,14 @@ final class OperatorProgram {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:+UseSerialGC",
-        // On few cores the second compiler takes more than it gives back.
+        // On few cores, the C2 compiler costs more CPU time than it saves.
         "-XX:TieredStopAtLevel=1",
         "-Xmx256m",
         "--enable-native-access=ALL-UNNAMED");
   }
 
-  /// Without folders when the operator is a jar: they hold classes of the sandbox and its tests,
-  /// and no cache can be made with them.
+  /// This JVM's class path. If the operator is in a jar, directories are omitted: they hold only
+  /// sandbox and test classes, and would prevent an AOT cache.
   static List<Path> currentBuild() {
     List<Path> all =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))

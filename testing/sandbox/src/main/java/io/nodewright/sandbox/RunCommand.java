@@ -60,7 +60,7 @@ final class RunCommand implements Callable<Integer> {
         Files.writeString(folder.metricsUrl(), "https://" + operator.metricsAddress() + "/metrics");
       }
       serve(shutdown);
-      operator.kill(); // the cluster stops too, so there is nothing to hand over
+      operator.kill(); // the cluster stops too, so the lease need not be released
     }
   }
 

@@ -33,7 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/// A running sandbox. Closing it ends all that it started.
+/// A running local Kubernetes cluster. Closing it stops every process that it started.
 public final class Sandbox implements AutoCloseable {
   private static final Duration ACCOUNT_WITHIN = Duration.ofMinutes(2);
 
@@ -62,8 +62,8 @@ public final class Sandbox implements AutoCloseable {
 
   /// Starts a sandbox and returns when its nodes are registered and pods can be created.
   ///
-  /// @throws IOException when a program is missing or cannot be started
-  /// @throws IllegalStateException when a part of it does not become ready; the text says which,
+  /// @throws IOException if a program is missing or cannot be started
+  /// @throws IllegalStateException if a component does not become ready; the message says which,
   ///   and why
   public static Sandbox start(SandboxOptions options) throws IOException {
     Files.createDirectories(options.folder());
@@ -92,69 +92,67 @@ public final class Sandbox implements AutoCloseable {
     return plane.kubeconfig();
   }
 
-  /// The administrator's settings for a client of one's own.
+  /// The admin configuration, for building a separate client.
   public Config clientConfig() {
     return configOf(plane);
   }
 
-  /// A client that is the administrator; closed with the sandbox.
+  /// A client with admin permissions. It is closed with the sandbox.
   public KubernetesClient client() {
     return client;
   }
 
-  /// The images that pods on its nodes can use.
+  /// The images available to pods.
   public ImageStore images() {
     return local.images();
   }
 
-  /// The node called `name`, one that has a host of its own.
+  /// Returns the node called `name`.
   ///
-  /// @throws IllegalArgumentException when there is none
+  /// @throws IllegalArgumentException if the node does not exist or is hollow
   public SandboxNode node(String name) {
     return local.node(name);
   }
 
-  /// How the workloads on its nodes ended: the containers of the image `nodewright.local/workload`.
+  /// Records how each simulated workload container (image `nodewright.local/workload`) terminated.
   public WorkloadLog workloads() {
     return workloads;
   }
 
-  /// What goes wrong on all nodes on purpose.
+  /// Injects kubelet faults on all nodes.
   public KubeletFaults faults() {
     return faults;
   }
 
-  /// Stops the API server; returns when it is gone.
+  /// Stops the API server and waits for it to exit.
   public void stopApiServer() throws IOException {
     plane.stopApiServer();
   }
 
-  /// Starts the API server again; returns when it is ready.
+  /// Restarts a stopped API server and waits until it is ready.
   public void startApiServer() throws IOException {
     plane.startApiServer();
   }
 
-  /// The parts of the control plane and their process ids.
   public ControlPlane controlPlane() {
     return plane;
   }
 
-  /// The options it was started with.
   public SandboxOptions options() {
     return options;
   }
 
-  /// Where all of it lies.
+  /// The directory with the sandbox's data and logs.
   public Path folder() {
     return options.folder().toAbsolutePath();
   }
 
-  /// Creates the objects of `yaml`, or changes those that are there.
+  /// Applies the objects in `yaml` with server-side apply.
   public void apply(String yaml) {
     client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8))).serverSideApply();
   }
 
-  /// Makes the namespace `name`, unless it is there; returns when pods can be created in it.
+  /// Creates the namespace if it is missing, and waits until pods can be created in it.
   public void createNamespace(String name) {
     client
         .namespaces()
@@ -163,8 +161,7 @@ public final class Sandbox implements AutoCloseable {
     awaitAccount(name);
   }
 
-  /// Installs the product's kinds, as far as they are on the class path, and returns when they can
-  /// be used.
+  /// Installs the NodeWright CRDs that are on the class path, and waits until they are established.
   public void installCrds() throws IOException {
     Kinds.install(client);
   }
@@ -199,7 +196,7 @@ public final class Sandbox implements AutoCloseable {
         node -> kubelet.add(new NodeRuntime(node.name(), node.address(), pretending, faults)));
   }
 
-  /// No pod is admitted to a namespace before the account that it runs as is there.
+  /// The API server rejects pods in a namespace until its default ServiceAccount exists.
   private void awaitAccount(String namespace) {
     Await.until(
         "namespace %s has its default ServiceAccount".formatted(namespace),
@@ -223,9 +220,8 @@ public final class Sandbox implements AutoCloseable {
   }
 
   private static Config configOf(ControlPlane plane) {
-    // Heartbeats and statuses of many nodes go at once, and an API server that is away for a while
-    // is
-    // met by our own tries.
+    // Many nodes send heartbeats and pod statuses at once. The client's retries are limited,
+    // because callers retry on their own during an API server outage.
     return new ConfigBuilder(Config.fromKubeconfig(plane.kubeconfig().toFile()))
         .withMaxConcurrentRequests(256)
         .withMaxConcurrentRequestsPerHost(256)

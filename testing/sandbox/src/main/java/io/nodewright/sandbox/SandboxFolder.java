@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The folder of the sandbox that the commands mean, and who runs in it.
-///
-/// @param path the folder
+/// The data directory that the `sandbox` commands act on, including the PID files of its processes.
 record SandboxFolder(Path path) {
-  /// Longer than a sandbox takes to end all its parts.
+  /// Longer than a sandbox needs to stop all its components.
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private static final Duration LEFTOVER_PATIENCE = Duration.ofSeconds(2);
@@ -36,17 +34,15 @@ record SandboxFolder(Path path) {
     return new SandboxFolder(state.resolve("nodewright").resolve("sandbox"));
   }
 
-  /// The file that tells that the sandbox is ready.
+  /// A marker file that exists once the sandbox is ready.
   Path ready() {
     return path.resolve("ready");
   }
 
-  /// The log of the sandbox's own process.
   Path log() {
     return path.resolve("logs").resolve("sandbox.log");
   }
 
-  /// The administrator's kubeconfig.
   Path kubeconfig() {
     return path.resolve("kubeconfig");
   }
@@ -56,22 +52,21 @@ record SandboxFolder(Path path) {
     return path.resolve("metrics-url");
   }
 
-  /// Where other processes offer images.
+  /// The directory in which `sandbox package` registers images for the running sandbox.
   Path imageInbox() {
     return path.resolve("offered-images");
   }
 
-  /// The file that names the sandbox's process.
   Path pidFile() {
     return path.resolve("sandbox.pid");
   }
 
-  /// The process of a sandbox that runs here.
+  /// The sandbox's main process, if it is running.
   Optional<KnownProcess> running() throws IOException {
     return KnownProcess.read(pidFile()).filter(KnownProcess::alive);
   }
 
-  /// Ends the sandbox that runs here and all that one before it left.
+  /// Stops the running sandbox, and any processes left over from an earlier one.
   void endAll() throws IOException {
     Optional<KnownProcess> running = running();
     if (running.isPresent()) {
@@ -87,7 +82,7 @@ record SandboxFolder(Path path) {
     Files.deleteIfExists(metricsUrl());
   }
 
-  /// Removes the sandbox's data. Its logs and any files of the user's stay.
+  /// Deletes the sandbox's data. Keeps its logs and any files that the user added.
   void remove() throws IOException {
     FolderRemoval.of(imageInbox());
     if (!Files.exists(path.resolve("pki/kube-controller-manager.kubeconfig"))) {

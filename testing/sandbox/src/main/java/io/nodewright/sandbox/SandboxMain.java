@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `nodewright sandbox`: a whole cluster on one Linux computer.
+/// `nodewright sandbox`: runs a Kubernetes cluster on one Linux machine.
 @Command(
     name = "sandbox",
     description = "Run a Kubernetes cluster on this machine, without a container engine.",
@@ -30,7 +30,6 @@ public final class SandboxMain {
     this.folder = folder;
   }
 
-  /// The commands, for the sandbox that `folder` means.
   static CommandLine commands(SandboxFolder folder) {
     return new CommandLine(new SandboxMain(folder))
         .addSubcommand(new UpCommand(folder))
@@ -43,9 +42,9 @@ public final class SandboxMain {
             });
   }
 
-  /// Runs one command; its exit code is 0 when it did what it should.
+  /// Runs one command, and exits with 0 on success.
   public static void main(String[] arguments) {
-    // The log's settings are the operator's, unless we name ours before the first line.
+    // Must be set before the first log call, or Logback loads the operator's configuration.
     if (System.getProperty("logback.configurationFile") == null) {
       System.setProperty("logback.configurationFile", "io/nodewright/sandbox/sandbox-logback.xml");
     }

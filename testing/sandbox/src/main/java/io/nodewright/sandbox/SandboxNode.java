@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// A node of the sandbox that has a host of its own.
+/// A sandbox node that runs pods as local processes, in its own root directory.
 public final class SandboxNode {
   private final String name;
   private final Host host;
@@ -18,59 +18,59 @@ public final class SandboxNode {
     this.host = host;
   }
 
-  /// Its name in the cluster.
+  /// The name of the Node object.
   public String name() {
     return name;
   }
 
-  /// Its root folder on this computer: `/etc`, `/var` and the rest are there, `/usr` is empty. Use
-  /// [#file] for files in `/usr`.
+  /// The node's root directory on the local machine. `/usr` is an overlay mount and appears empty
+  /// here; use [#file] for files in it.
   public Path root() {
     return host.folder().host();
   }
 
-  /// The file that the node shows at the absolute path `path`, changed by it or not. There need not
-  /// be one.
+  /// Maps an absolute path on the node to a local file, which need not exist.
   public Path file(String path) {
     return host.folder().file(path);
   }
 
-  /// Its root with all that is mounted there; empty while it is down.
+  /// The root directory as the node's processes see it, including mounts; empty while the node is
+  /// down.
   public Optional<Path> liveRoot() {
     return host.machine().map(Machine::root);
   }
 
-  /// Cuts its power for a moment. All its processes end; it boots again with a new boot id.
+  /// Simulates a power cycle: kills the node's processes and boots it with a new boot ID.
   public void reset() {
     host.reset();
   }
 
-  /// From now on the node accepts reboots, and nothing follows.
+  /// Makes reboot commands succeed without rebooting the node.
   public void ignoreReboots() throws IOException {
     host.ignoreReboots(true);
   }
 
-  /// Reboots take place again.
+  /// Undoes [#ignoreReboots].
   public void heedReboots() throws IOException {
     host.ignoreReboots(false);
   }
 
-  /// From now on the node does not come back from a reboot, until [#comeBack].
+  /// Keeps the node down after its next reboot, until [#comeBack] is called.
   public void stayDown() {
     host.stayDown();
   }
 
-  /// The node comes back from reboots again, and now if it is down.
+  /// Undoes [#stayDown], and boots the node if it is down.
   public void comeBack() {
     host.comeBack();
   }
 
-  /// What its service manager was told, in order, such as `restart cron`.
+  /// The arguments of each `systemctl` call on the node, in order, such as `restart cron`.
   public List<String> systemctlCalls() throws IOException {
     return lines(host.folder().systemctlLog());
   }
 
-  /// How its command `service` was called, in order, such as `procps force-reload`.
+  /// The arguments of each `service` call on the node, in order, such as `procps force-reload`.
   public List<String> serviceCalls() throws IOException {
     return lines(host.folder().serviceLog());
   }

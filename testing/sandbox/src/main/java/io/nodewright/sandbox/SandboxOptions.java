@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a sandbox is started with. Begin with [#in] and change what matters.
+/// Options for starting a sandbox. Begin with [#in] and use the `with` methods.
 ///
-/// @param folder where all of it lies
-/// @param nodes how many nodes with a host of their own, called node-0, node-1 …
-/// @param hollowNodes how many nodes that only pretend, called hollow-0, hollow-1 …
-/// @param labels labels of every node
-/// @param backOff the kubelet's pauses between tries
-/// @param hollowRule what the pretended runs come to
-/// @param hollowReporting how much is told of pods on hollow nodes
-/// @param audit whether the API server writes down each request, in `logs/audit.log`
-/// @param workloads whether ordinary workloads run too: there is a scheduler
+/// @param folder the directory for data and logs
+/// @param nodes the number of nodes that run pods as local processes, named node-0, node-1 …
+/// @param hollowNodes the number of nodes that simulate their pods, named hollow-0, hollow-1 …
+/// @param labels labels added to every node
+/// @param backOff the kubelet's back-off for restarts and image pulls
+/// @param hollowRule decides the duration and exit code of containers on hollow nodes
+/// @param hollowReporting which pod status changes hollow nodes report
+/// @param audit whether the API server logs each request to `logs/audit.log`
+/// @param workloads whether to run kube-scheduler, so that ordinary workloads are scheduled
 /// @param kubernetes the version of the control plane
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
@@ -41,7 +41,7 @@ public record SandboxOptions(
     boolean audit,
     boolean workloads,
     KubernetesVersion kubernetes) {
-  /// From so many nodes on, heartbeats are made at half the pace.
+  /// Above this many nodes, heartbeats are sent less often.
   private static final int MANY_NODES = 200;
 
   /// Keeps the leases of thousands of nodes from saturating a small control plane.
@@ -56,7 +56,8 @@ public record SandboxOptions(
     labels = new TreeMap<>(labels);
   }
 
-  /// Options for the Kubernetes version in `NODEWRIGHT_KUBERNETES`, by default the newest.
+  /// Options for the Kubernetes version in `NODEWRIGHT_KUBERNETES`, or the default version if it is
+  /// unset.
   public SandboxOptions(
       Path folder,
       int nodes,
@@ -94,12 +95,12 @@ public record SandboxOptions(
         false);
   }
 
-  /// With `count` nodes that have a host of their own.
+  /// With `count` nodes that run pods as local processes.
   public SandboxOptions withNodes(int count) {
     return toBuilder().nodes(count).build();
   }
 
-  /// With `count` nodes that only pretend.
+  /// With `count` hollow nodes, which simulate their pods.
   public SandboxOptions withHollowNodes(int count) {
     return toBuilder().hollowNodes(count).build();
   }
@@ -109,17 +110,17 @@ public record SandboxOptions(
     return toBuilder().labels(all).build();
   }
 
-  /// With the kubelet's pauses multiplied by `scale`; 0.01 makes a 10-second back-off 100 ms.
+  /// With the kubelet's back-off multiplied by `scale`; 0.01 turns 10 seconds into 100 ms.
   public SandboxOptions withBackOffScale(double scale) {
     return toBuilder().backOff(new BackOff(scale)).build();
   }
 
-  /// With hollow nodes whose pretended runs `rule` decides on and of which so much is told.
+  /// With the given container behavior and pod status reporting on hollow nodes.
   public SandboxOptions withHollow(HollowStep.Rule rule, Reporting reporting) {
     return toBuilder().hollowRule(rule).hollowReporting(reporting).build();
   }
 
-  /// With each request to the API server written down.
+  /// With the API server's audit log enabled.
   public SandboxOptions withAudit() {
     return toBuilder().audit(true).build();
   }
@@ -157,7 +158,7 @@ public record SandboxOptions(
         many() ? Math.max(20, (nodes + hollowNodes) / MAX_HEARTBEATS_PER_SECOND) : 10);
   }
 
-  /// How long a node may say nothing before it counts as not ready.
+  /// How long a node may miss heartbeats before it is marked not ready.
   Duration nodeGrace() {
     return many() ? heartbeat().multipliedBy(5).dividedBy(2) : Duration.ofSeconds(20);
   }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The options that say what a sandbox is made of; `up` hands them on to `run`.
+/// The command-line options that `up` and `run` share.
 final class SandboxSize {
   @Option(
       names = "--nodes",
@@ -92,12 +92,11 @@ final class SandboxSize {
     return workloads ? options.withWorkloads() : options;
   }
 
-  /// The package folders by their images.
+  /// Package directories by image reference.
   Map<String, Path> packages() {
     return packages;
   }
 
-  /// Whether the operator runs too.
   boolean operator() {
     return operator;
   }

@@ -1,7 +1,7 @@
-/// A whole cluster on one Linux computer, without a container engine: a real control plane, and
-/// nodes whose hosts are folders and whose pods are local processes.
-/// [io.nodewright.sandbox.Sandbox] is the way in for tests, `SandboxMain` for people. What a step
-/// does stays in its node's folder.
+/// A Kubernetes cluster on one Linux machine, without a container engine: a real control plane, and
+/// nodes whose root file systems are directories and whose pods are local processes. Tests use
+/// [io.nodewright.sandbox.Sandbox]; the command line is `SandboxMain`. A package's changes stay in
+/// its node's directory.
 @NullMarked
 package io.nodewright.sandbox;
 

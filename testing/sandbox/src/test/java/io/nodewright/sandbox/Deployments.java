@@ -1,15 +1,15 @@
 package io.nodewright.sandbox;
 
-/// Deployments of the sandbox's workload.
+/// Builds Deployments of simulated workload pods.
 public final class Deployments {
 
   private Deployments() {}
 
-  /// One in the namespace `default`, whose Pods have its name as their label `app`.
+  /// A Deployment in the `default` namespace whose pods have the label `app=NAME`.
   ///
-  /// @param readyAfter until a Pod is ready, in seconds
-  /// @param endsAfter what a Pod takes to end once it is asked to, in seconds
-  /// @param grace the Pods' grace period in seconds
+  /// @param readyAfter seconds from start to readiness
+  /// @param endsAfter seconds from SIGTERM to exit
+  /// @param grace the termination grace period, in seconds
   public static String yaml(
       String name, int replicas, String readyAfter, String endsAfter, int grace) {
     return """

@@ -6,8 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.function.UnaryOperator;
 
-/// Edits of objects that controllers write too. The client's own edit names the version that it
-/// read, and is refused when somebody was faster; then it is made again, as people do.
+/// Edits objects that controllers also write, retrying on resourceVersion conflicts.
 public final class Edits {
 
   private static final int CONFLICT = 409;
@@ -15,9 +14,9 @@ public final class Edits {
 
   private Edits() {}
 
-  /// Changes what is stored.
+  /// Applies `change` to the stored object.
   ///
-  /// @param change may be asked more than once, each time with what is stored then
+  /// @param change called again with the latest version after each conflict
   public static <T extends HasMetadata> T edit(Resource<T> resource, UnaryOperator<T> change) {
     for (int i = 1; ; i++) {
       try {
@@ -30,7 +29,6 @@ public final class Edits {
     }
   }
 
-  /// Cordons a node, as people do.
   public static void cordon(KubernetesClient client, String node) {
     edit(
         client.nodes().withName(node),

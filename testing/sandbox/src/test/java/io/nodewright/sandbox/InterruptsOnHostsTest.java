@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The product's interrupt Jobs, run by the real agent on a node's host; without the operator.
+/// Runs interrupt Jobs with the real agent on a node's host, without the operator.
 @Tag("sandbox")
 @ExtendWith(TestCluster.Shared.class)
 class InterruptsOnHostsTest {
@@ -56,7 +56,7 @@ class InterruptsOnHostsTest {
   }
 
   @Test
-  @DisplayName("a reboot kills the agent, and the next boot's id proves it done")
+  @DisplayName("a reboot kills the agent, and the new boot ID confirms the reboot")
   void aRebootIsProvenByTheBootId() throws IOException {
     String before = bootId("node-0");
     int reboots = reboots("node-0");
@@ -73,7 +73,7 @@ class InterruptsOnHostsTest {
       assertEquals(
           "Unknown",
           interrupt(pod).getLastState().getTerminated().getReason(),
-          "how the node's kubelet words a container that went with its node");
+          "the reason for a container that died with its node");
       Await.until("the node is ready again", BOUND, () -> ready("node-0"));
       Await.until("its readiness is seen", BOUND, () -> "True".equals(last(readiness)));
       assertTrue(readiness.contains("False"), () -> "Ready was " + readiness);
@@ -81,7 +81,7 @@ class InterruptsOnHostsTest {
   }
 
   @Test
-  @DisplayName("a reboot that takes no effect is a failure, and is asked for again")
+  @DisplayName("a reboot that has no effect fails and is retried")
   void aRebootWithoutEffectIsAskedForAgain() throws IOException {
     String before = bootId("node-1");
     int reboots = reboots("node-1");
@@ -94,11 +94,11 @@ class InterruptsOnHostsTest {
 
     assertEquals("Complete", jobs.awaitEnd(job), cluster::logs);
     assertNotEquals(before, bootId("node-1"));
-    assertTrue(reboots("node-1") > reboots + 1, () -> "reboots asked for once");
+    assertTrue(reboots("node-1") > reboots + 1, () -> "the reboot was not retried");
   }
 
   @Test
-  @DisplayName("services are restarted in order, and a unit that is not there is named")
+  @DisplayName("services restart in order, and the error names a missing unit")
   void servicesAreRestartedInOrder() throws IOException {
     int earlier = sandbox.node("node-0").systemctlCalls().size();
     String job = create("services", "node-0", Interrupt.Type.SERVICE, "cron", "nosuch", "rsyslog");
@@ -113,7 +113,7 @@ class InterruptsOnHostsTest {
   }
 
   @Test
-  @DisplayName("a restart of all services reloads the kernel's settings")
+  @DisplayName("restarting all services reloads the sysctl settings")
   void allServices() throws IOException {
     String job = create("all", "node-0", Interrupt.Type.RESTART_ALL_SERVICES);
 
@@ -121,7 +121,7 @@ class InterruptsOnHostsTest {
     assertEquals(List.of("procps force-reload"), sandbox.node("node-0").serviceCalls());
   }
 
-  /// Creates an interrupt Job as the operator does, and gives its name.
+  /// Creates an interrupt Job as the operator does, and returns its name.
   private String create(String nodeWright, String node, Interrupt.Type type, String... services) {
     Job built =
         new InterruptJobs(
@@ -175,7 +175,7 @@ class InterruptsOnHostsTest {
     return pod.getStatus().getInitContainerStatuses().getFirst();
   }
 
-  /// What the last run that failed left as its message; empty before.
+  /// The latest termination message of the init container; empty if it has not terminated yet.
   private static String failure(Pod pod) {
     return pod.getStatus().getInitContainerStatuses().stream()
         .flatMap(
@@ -211,7 +211,7 @@ class InterruptsOnHostsTest {
     return seen.isEmpty() ? "" : seen.getLast();
   }
 
-  /// Notes each state of a node's readiness.
+  /// Records each value of a node's `Ready` condition.
   private record Readiness(List<String> seen) implements Watcher<Node> {
     @Override
     public void eventReceived(Action action, Node node) {
@@ -220,7 +220,7 @@ class InterruptsOnHostsTest {
 
     @Override
     public void onClose(WatcherException cause) {
-      // A watch that breaks shows in what is missing.
+      // If the watch breaks, the test fails on the missing values.
     }
   }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Jobs in the shape of contract 03 §21, and waiting for what becomes of them.
+/// Creates Jobs shaped like the operator's stage Jobs, and waits for their results.
 final class Jobs {
   static final String IMAGE = "example/tool:1.0.0";
   private static final String NAMESPACE = "default";
@@ -29,8 +29,7 @@ final class Jobs {
     this.client = client;
   }
 
-  /// A pod on `node` whose init containers run these scripts, in order; without scripts it only
-  /// succeeds.
+  /// A pod on `node` with one init container per script, and a main container that exits with 0.
   static PodSpecBuilder aPod(String node, String... scripts) {
     PodSpecBuilder pod =
         new PodSpecBuilder()
@@ -72,7 +71,7 @@ final class Jobs {
         .build();
   }
 
-  /// A Job of `pod` that is not tried again, and ignores disruptions.
+  /// A Job without retries, whose pod failure policy ignores disruptions.
   static Job aJob(String name, PodSpec pod) {
     return new JobBuilder()
         .withNewMetadata()
@@ -95,7 +94,7 @@ final class Jobs {
         .build();
   }
 
-  /// A Job of `pod` that is restarted in place, as interrupts are.
+  /// A Job whose containers restart in place on failure, like an interrupt Job.
   static Job aRestartedJob(String name, PodSpecBuilder pod) {
     return new JobBuilder(aJob(name, pod.withRestartPolicy("OnFailure").build()))
         .editSpec()
@@ -105,26 +104,24 @@ final class Jobs {
         .build();
   }
 
-  /// Creates `job`.
   Jobs create(Job job) {
     client.resource(job).create();
     return this;
   }
 
-  /// Waits until the Job `name` is Complete or Failed; gives that word.
+  /// Waits until the Job finishes, and returns `Complete` or `Failed`.
   String awaitEnd(String name) {
     Await.until("Job " + name + " ends", BOUND, () -> end(name).isPresent());
     return end(name).orElseThrow();
   }
 
-  /// Waits until a pod of the Job `name` is as wanted; gives it.
+  /// Waits for a pod of the Job that matches `wanted`, and returns it.
   Pod awaitPod(String name, String what, Predicate<Pod> wanted) {
     Await.until(
         "a pod of Job " + name + " " + what, BOUND, () -> pods(name).stream().anyMatch(wanted));
     return pods(name).stream().filter(wanted).findFirst().orElseThrow();
   }
 
-  /// The pods of the Job `name`.
   List<Pod> pods(String name) {
     return client
         .pods()
@@ -134,12 +131,10 @@ final class Jobs {
         .getItems();
   }
 
-  /// The Job `name`.
   Job job(String name) {
     return client.batch().v1().jobs().inNamespace(NAMESPACE).withName(name).require();
   }
 
-  /// Changes the Job `name`.
   void edit(String name, Consumer<Job> change) {
     Edits.edit(
         client.batch().v1().jobs().inNamespace(NAMESPACE).withName(name),

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Hosts of nodes: what pods see of them, and what stays on them.
+/// Tests what pods see of a node's host, and that their changes stay on that node.
 @Tag("sandbox")
 @ExtendWith(TestCluster.Shared.class)
 class NodeHostsTest {

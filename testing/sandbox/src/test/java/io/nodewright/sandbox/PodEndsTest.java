@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// How pods end, and what the kubelet says of it to the real Job controller.
+/// Tests how pods terminate, and what the kubelet reports to the real Job controller.
 @Tag("sandbox")
 @ExtendWith(TestCluster.Shared.class)
 class PodEndsTest {

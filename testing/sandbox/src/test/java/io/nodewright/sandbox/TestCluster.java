@@ -12,8 +12,8 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// A sandbox with two nodes, an image to run scripts in and a ConfigMap, shared by all tests of a
-/// run: to start one takes longer than most tests.
+/// A sandbox with two nodes, an image for scripts and a ConfigMap. Tests share it, because starting
+/// a sandbox takes longer than most tests.
 final class TestCluster implements AutoCloseable {
   private final TestFolder folder = new TestFolder();
   private final Sandbox sandbox;
@@ -45,22 +45,20 @@ final class TestCluster implements AutoCloseable {
         .create();
   }
 
-  /// The sandbox.
   Sandbox sandbox() {
     return sandbox;
   }
 
-  /// Its Jobs.
   Jobs jobs() {
     return new Jobs(sandbox.client());
   }
 
-  /// The files of the image that scripts run in.
+  /// The root directory of the image that scripts run in.
   Path files() {
     return folder.resolve("tool");
   }
 
-  /// What all containers printed, for the message of a failed test.
+  /// The output of all containers, for failure messages.
   String logs() {
     StringBuilder text = new StringBuilder();
     try (var found = Files.walk(folder.resolve("pods"))) {
@@ -79,7 +77,7 @@ final class TestCluster implements AutoCloseable {
     folder.close();
   }
 
-  /// Gives tests the cluster; starts it for the first and closes it after the last.
+  /// Injects the cluster into tests. Starts it on first use and closes it at the end of the run.
   static final class Shared implements ParameterResolver {
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

@@ -6,12 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A folder for a test. JUnit's own warns of each link that leads out, and roots of nodes are full
-/// of them.
+/// A temporary directory. JUnit's `@TempDir` warns about each link that points outside it, and node
+/// roots contain many.
 public final class TestFolder implements AutoCloseable {
   private final Path path;
 
-  /// An empty folder.
   public TestFolder() {
     try {
       path = Files.createTempDirectory("nodewright-sandbox");
@@ -20,12 +19,10 @@ public final class TestFolder implements AutoCloseable {
     }
   }
 
-  /// Where it is.
   public Path path() {
     return path;
   }
 
-  /// The path of `name` in it.
   public Path resolve(String name) {
     return path.resolve(name);
   }

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// Ordinary workloads: placed by the real scheduler, kept up by the real controllers, guarded by
-/// real budgets, and ended as they ask.
+/// Tests simulated workloads with the real scheduler, controllers and PodDisruptionBudgets.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorkloadsTest {

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// Injects one [Sandbox] per JVM, with the CRDs and without nodes or an operator. For tests that
-/// only create objects with names of their own.
+/// Injects one [Sandbox] per JVM, with the CRDs but without nodes or an operator. Tests that share
+/// it must use unique object names.
 public final class SharedControlPlane implements ParameterResolver {
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /// Builds programs from their Go modules.
 ///
-/// Each is built in a module of our own whose only requirement is the program's module. Upstream's
-/// own replacements do not reach such a module, so [GoModule] writes them anew.
+/// Each is built in a wrapper module that requires only the program's module. Go ignores the
+/// `replace` directives of dependencies, so [GoModule] generates equivalent ones.
 final class GoBuild {
   /// Compiles faster, for programs that are tested against but never measured.
   static final List<String> UNOPTIMIZED = List.of("-gcflags=all=-N -l -dwarf=false");
@@ -59,7 +59,7 @@ final class GoBuild {
 
   /// Builds `program` into the cache. Takes minutes.
   ///
-  /// @throws IOException when it does not build; the text has the end of Go's output
+  /// @throws IOException if the build fails; the message includes the end of Go's output
   void build(KubeProgram program, List<String> flags) throws IOException {
     LOG.info(
         "Building {} from {}; this takes a few minutes, once",
@@ -90,14 +90,15 @@ final class GoBuild {
   }
 
   private static void run(Path folder, Path log, List<String> command) throws IOException {
-    // Tests with timeouts may be running beside the build.
+    // Lower the priority, because tests with timeouts may be running during the build.
     ProcessBuilder builder =
         new ProcessBuilder(HostPrograms.path("nice")).directory(folder.toFile());
     builder.command().addAll(command);
     builder
         .environment()
         .putAll(Map.of("CGO_ENABLED", "0", "GOFLAGS", "-mod=mod -buildvcs=false", "GOWORK", "off"));
-    // A compiler lives for seconds: a quarter of its time went into collecting its garbage.
+    // Compiler processes are short-lived, and would spend a quarter of their time on garbage
+    // collection.
     builder.environment().putAll(Map.of("GOGC", "off", "GOMEMLIMIT", "1GiB"));
     builder.redirectErrorStream(true).redirectOutput(log.toFile());
     try {

@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The text of a `go.mod` that requires one module, with upstream's folders replaced by the modules
-/// that are published from them.
+/// Generates the `go.mod` of a wrapper module that builds one program.
 ///
-/// Kubernetes and etcd replace some requirements by folders of their own tree. Only a main module's
-/// replacements count, so each is replaced here by its published form at the same version.
+/// Kubernetes and etcd replace some requirements with directories in their own repository. Go
+/// honors only the main module's replacements, so the wrapper replaces each with its published
+/// module of the same release.
 final class GoModule {
   private static final Pattern LANGUAGE = Pattern.compile("^(go|godebug) \\S+$");
   private static final Pattern REQUIRED =
@@ -20,7 +20,7 @@ final class GoModule {
 
   private GoModule() {}
 
-  /// Our `go.mod` for `program`, from the text of its module's own.
+  /// The wrapper's `go.mod` for `program`, given the text of the `upstream` one.
   static String requiring(KubeProgram program, String upstream) {
     List<String> lines = upstream.lines().toList();
     StringBuilder text = new StringBuilder("module nodewright.local/tools\n\n");

@@ -2,12 +2,11 @@ package io.nodewright.sandbox.binaries;
 
 import java.util.List;
 
-/// A program of the control plane and where it comes from.
+/// A control plane component or test tool, and the Go module that it can be built from.
 ///
-/// @param name the file name
-/// @param module the Go module that has its source
+/// @param name the file name of the executable
 /// @param version the module's version, with the leading `v`
-/// @param mainPackage the import path of its main package
+/// @param mainPackage the import path of the main package
 public record KubeProgram(String name, String module, String version, String mainPackage) {
   /// The version of Kubernetes that a sandbox runs by default.
   public static final String KUBERNETES_VERSION = KubernetesVersion.DEFAULT.gitVersion();
@@ -22,7 +21,7 @@ public record KubeProgram(String name, String module, String version, String mai
   private static final String KUBERNETES_MODULE = "k8s.io/kubernetes";
   private static final String ETCD_MODULE = "go.etcd.io/etcd/server/v3";
 
-  /// What every sandbox needs, in the order in which it is started. `kubectl` is for people.
+  /// The programs that every sandbox needs: the control plane in start order, then `kubectl`.
   public static final List<KubeProgram> ALL =
       List.of(
           new KubeProgram("etcd", ETCD_MODULE, ETCD_VERSION, ETCD_MODULE),
@@ -30,7 +29,7 @@ public record KubeProgram(String name, String module, String version, String mai
           kubernetes("kube-controller-manager"),
           kubernetes("kubectl"));
 
-  /// Installs charts; for the tests of the chart.
+  /// Helm 3.
   public static final KubeProgram HELM =
       new KubeProgram("helm", HELM_MODULE, HELM_VERSION, HELM_MODULE + "/cmd/helm");
 
@@ -38,12 +37,11 @@ public record KubeProgram(String name, String module, String version, String mai
   public static final KubeProgram HELM_4 =
       new KubeProgram("helm4", "helm.sh/helm/v4", "v4.2.0", "helm.sh/helm/v4/cmd/helm");
 
-  /// Judges metrics and alerts; for the tests of both.
+  /// Used by tests to validate metrics and alerting rules.
   public static final KubeProgram PROMTOOL =
       new KubeProgram(
           "promtool", PROMETHEUS_MODULE, PROMETHEUS_VERSION, PROMETHEUS_MODULE + "/cmd/promtool");
 
-  /// Collects metrics and raises alerts.
   public static final KubeProgram PROMETHEUS =
       new KubeProgram(
           "prometheus",
@@ -51,18 +49,17 @@ public record KubeProgram(String name, String module, String version, String mai
           PROMETHEUS_VERSION,
           PROMETHEUS_MODULE + "/cmd/prometheus");
 
-  /// What runs Pods on a real node.
+  /// The real kubelet. Sandbox nodes do not use it.
   public static final KubeProgram KUBELET = kubernetes("kubelet");
 
-  /// What makes Services reachable on a real node.
   public static final KubeProgram KUBE_PROXY = kubernetes("kube-proxy");
 
-  /// A registry of images.
+  /// A container image registry.
   public static final KubeProgram REGISTRY =
       new KubeProgram(
           "registry", REGISTRY_MODULE, REGISTRY_VERSION, REGISTRY_MODULE + "/cmd/registry");
 
-  /// Places Pods on nodes; only for sandboxes that run workloads.
+  /// Needed only by sandboxes that run workloads.
   public static final KubeProgram SCHEDULER = kubernetes("kube-scheduler");
 
   private static KubeProgram kubernetes(String name) {
@@ -72,7 +69,8 @@ public record KubeProgram(String name, String module, String version, String mai
 
   /// This program for a cluster of the given version.
   KubeProgram at(KubernetesVersion kubernetes) {
-    // The etcd that Kubernetes itself requires is mostly compiled with the API server.
+    // Use the etcd version that Kubernetes requires: most of its packages are already compiled for
+    // the API server.
     return partOfKubernetes() || (kubernetes.builtFromSource() && module.equals(ETCD_MODULE))
         ? new KubeProgram(name, KUBERNETES_MODULE, kubernetes.gitVersion(), mainPackage)
         : this;
@@ -83,23 +81,22 @@ public record KubeProgram(String name, String module, String version, String mai
     return equals(HELM_4) ? HELM.name : name;
   }
 
-  /// Module and version as Go writes them, which is also the stamp of a finished program.
+  /// `module@version`, as Go writes it. The cache also records this for each installed program.
   String moduleAtVersion() {
     return module + "@" + version;
   }
 
-  /// Whether this is one of Kubernetes' own programs.
   boolean partOfKubernetes() {
     return module.equals(KUBERNETES_MODULE);
   }
 
-  /// Build tags, separated by commas; Prometheus comes without the clients of all clouds.
+  /// Comma-separated Go build tags. Prometheus is built without its service discovery plugins.
   String tags() {
     return module.equals(PROMETHEUS_MODULE) ? "remove_all_sd" : "";
   }
 
-  /// What Kubernetes' own build stamps in; without it a program says v0.0.0-master and refuses to
-  /// compare versions.
+  /// Linker flags that embed the version, as the Kubernetes build does. Without them a program
+  /// reports v0.0.0-master, and version comparisons fail.
   String linkFlags() {
     if (!partOfKubernetes()) {
       return "-s -w";
@@ -116,7 +113,7 @@ public record KubeProgram(String name, String module, String version, String mai
     return flags.toString();
   }
 
-  /// The version of the modules that are published from folders inside this one.
+  /// The version of the modules published from this one's subdirectories, such as `k8s.io/api`.
   String stagedVersion() {
     return partOfKubernetes() ? "v0." + version.substring("v1.".length()) : version;
   }

@@ -9,12 +9,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
-/// The folder with the finished programs, shared by all sandboxes of a user.
+/// The directory of installed programs, shared by all sandboxes of a user.
 ///
-/// Beside each program lies a stamp, `.built/NAME`, with the module and version it was requested
-/// at. It is written last, so a program without its stamp is one that was never finished.
+/// A stamp file, `.built/NAME`, records each program's module and version. It is written last, so a
+/// program without one is incomplete.
 ///
-/// @param folder the folder; made when first needed
+/// @param folder created when first needed
 public record ProgramCache(Path folder) {
   /// `$XDG_CACHE_HOME`, by default `~/.cache`.
   public static Path caches(Map<String, String> environment) {
@@ -22,12 +22,12 @@ public record ProgramCache(Path folder) {
     return given.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(given);
   }
 
-  /// Where `program` is or will be.
+  /// The path of `program`, whether or not it is installed.
   public Path path(KubeProgram program) {
     return folder.resolve(program.name());
   }
 
-  /// Whether `program` is there, complete and at its pinned version.
+  /// Whether `program` is completely installed at its pinned version.
   public boolean has(KubeProgram program) throws IOException {
     Path stamp = stamp(program);
     return Files.isExecutable(path(program))
@@ -35,7 +35,7 @@ public record ProgramCache(Path folder) {
         && Files.readString(stamp).strip().equals(program.moduleAtVersion());
   }
 
-  /// Takes in a finished program from `file`, which must be on the same file system.
+  /// Moves a built program into the cache. `file` must be on the same file system.
   void accept(KubeProgram program, Path file) throws IOException {
     if (!file.toFile().setExecutable(true, false)) {
       throw new IOException(file + ": cannot be made executable");
@@ -52,7 +52,7 @@ public record ProgramCache(Path folder) {
     accept(program, Files.createLink(link, installed.toRealPath()));
   }
 
-  /// Does `work` alone among all processes that use this cache.
+  /// Runs `work` while holding a lock that excludes other threads and processes.
   void exclusively(Work work) throws IOException {
     Files.createDirectories(folder);
     // A file lock throws instead of waiting when another thread of this process holds it.
@@ -73,9 +73,8 @@ public record ProgramCache(Path folder) {
     return folder.resolve(".built").resolve(program.name());
   }
 
-  /// What is done while no other process changes the cache.
+  /// An action that runs under the cache lock.
   interface Work {
-    /// Does it.
     void run() throws IOException;
   }
 }

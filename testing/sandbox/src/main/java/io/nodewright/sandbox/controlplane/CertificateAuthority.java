@@ -43,8 +43,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
-/// The authority that vouches for everyone in one sandbox. Its key never leaves this process, so a
-/// sandbox that is started anew has new certificates.
+/// The CA of one sandbox. Its key is kept only in memory, so a restarted sandbox has new
+/// certificates.
 final class CertificateAuthority {
   private static final String CURVE = "secp256r1";
   private static final ASN1ObjectIdentifier CURVE_ID = SECObjectIdentifiers.secp256r1;
@@ -80,21 +80,18 @@ final class CertificateAuthority {
     }
   }
 
-  /// The authority's own certificate as PEM.
   String certificatePem() {
     return pem("CERTIFICATE", encoded(certificate));
   }
 
-  /// A key pair that nobody vouches for, as for signing service account tokens.
+  /// Generates a private key without a certificate, for signing ServiceAccount tokens.
   String bareKeyPem() {
     return keyPem(newKeys());
   }
 
-  /// A certificate with its key.
+  /// Issues a certificate for a Kubernetes user and its groups.
   ///
-  /// @param user who its holder is to Kubernetes
-  /// @param groups what groups the user is in
-  /// @param addresses names and addresses of a server, as `DNS:…` or `IP:…`; empty for a client
+  /// @param addresses subject alternative names, as `DNS:…` or `IP:…`; empty for a client
   Identity issue(String user, List<String> groups, List<String> addresses) {
     KeyPair holder = newKeys();
     return new Identity(
@@ -177,7 +174,7 @@ final class CertificateAuthority {
     }
   }
 
-  /// SEC1 rather than PKCS#8, as the Kubernetes client reads elliptic keys in no other form.
+  /// Uses SEC1, because the Kubernetes client cannot read EC keys in PKCS#8.
   private static String keyPem(KeyPair pair) {
     PrivateKey key = pair.getPrivate();
     if (!(key instanceof ECPrivateKey elliptic)) {
@@ -216,9 +213,6 @@ final class CertificateAuthority {
     return text.toString();
   }
 
-  /// A certificate with its key, both as PEM.
-  ///
-  /// @param certificate who the holder is
-  /// @param key what proves it
+  /// A certificate and its private key, both as PEM.
   record Identity(String certificate, String key) {}
 }

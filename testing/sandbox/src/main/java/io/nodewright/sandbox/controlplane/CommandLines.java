@@ -4,14 +4,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How each program of the control plane is called.
+/// The command lines and health endpoints of the control plane components.
 ///
-/// @param settings where everything lies
-/// @param apiPort the API server's port
-/// @param controllersPort the port of the controllers' health
-/// @param schedulerPort the port of the scheduler's health
-/// @param etcdPort etcd's port for clients
-/// @param peerPort etcd's port for peers, which it insists on
+/// @param peerPort etcd's peer port, which it requires even as a single member
 record CommandLines(
     ControlPlaneSettings settings,
     int apiPort,
@@ -20,8 +15,8 @@ record CommandLines(
     int etcdPort,
     int peerPort) {
 
-  /// What a sandbox needs of the controller manager's controllers. Without endpoints, volumes,
-  /// certificates and autoscalers it starts sooner and takes less of the computer.
+  /// The controllers that a sandbox needs. Omitting those for endpoints, volumes, certificates and
+  /// autoscaling saves startup time and resources.
   private static final List<String> CONTROLLERS =
       List.of(
           "daemonset-controller",
@@ -41,27 +36,23 @@ record CommandLines(
           "taint-eviction-controller",
           "ttl-after-finished-controller");
 
-  /// The API server's address.
   String server() {
     return "https://127.0.0.1:" + apiPort;
   }
 
-  /// Where etcd says whether it is healthy.
   String etcdHealth() {
     return etcdClients() + "/health";
   }
 
-  /// Where the controller manager says whether it is healthy.
   String controllersHealth() {
     return "https://127.0.0.1:%d/healthz".formatted(controllersPort);
   }
 
-  /// Where the scheduler says whether it is healthy.
   String schedulerHealth() {
     return "https://127.0.0.1:%d/healthz".formatted(schedulerPort);
   }
 
-  /// etcd. What a sandbox stores is worth no disk synchronisation.
+  /// Runs etcd without fsync, because sandbox data is disposable.
   List<String> etcd() {
     String peers = "http://127.0.0.1:" + peerPort;
     return List.of(
@@ -78,7 +69,6 @@ record CommandLines(
         "--log-level=warn");
   }
 
-  /// The API server.
   List<String> apiServer() {
     List<String> words =
         new ArrayList<>(
@@ -104,7 +94,8 @@ record CommandLines(
                 "--profiling=false"));
     words.addAll(settings.reach().nodes() ? forNodes() : forThisComputer());
     if (settings.audit()) {
-      // Only where permissions are checked: it can take 30 s to notice a new CRD.
+      // Enabled only when auditing permissions, because the plugin can take 30 s to notice a new
+      // CRD.
       words.add("--enable-admission-plugins=OwnerReferencesPermissionEnforcement");
       words.add("--audit-log-path=" + settings.auditLog());
       words.add("--audit-policy-file=" + settings.auditPolicy());
@@ -117,12 +108,13 @@ record CommandLines(
     return List.of(
         "--bind-address=127.0.0.1",
         "--advertise-address=127.0.0.1",
-        // Only this address of a sandbox node is reachable: it is localhost.
+        // A sandbox node's InternalDNS address is localhost; its other addresses are unreachable.
         "--kubelet-preferred-address-types=InternalDNS",
         "--endpoint-reconciler-type=none");
   }
 
-  /// Webhooks are asked at their Pods' addresses: this computer knows none of a Service.
+  /// Flags for real nodes. Aggregator routing calls webhooks at their pod IPs, because this machine
+  /// has no route to Service IPs.
   private List<String> forNodes() {
     return List.of(
         "--bind-address=0.0.0.0",
@@ -131,8 +123,8 @@ record CommandLines(
         "--kubelet-preferred-address-types=InternalIP");
   }
 
-  /// The controller manager. Its limits on requests and workers are raised, or they would be what a
-  /// test of thousands of nodes measures.
+  /// Raises the controller manager's rate limits and concurrency, which would otherwise be the
+  /// bottleneck in tests with thousands of nodes.
   List<String> controllers() {
     return List.of(
         program("kube-controller-manager"),
@@ -162,7 +154,6 @@ record CommandLines(
     return names;
   }
 
-  /// The scheduler.
   List<String> scheduler() {
     return List.of(
         program("kube-scheduler"),

@@ -13,11 +13,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// One program of the control plane: started, found ready, stopped and started again.
+/// The process of one control plane component, such as etcd.
 final class Component {
   private static final Duration READY_WITHIN = Duration.ofMinutes(3);
 
-  /// The API server would wait a minute for its clients to leave.
+  /// The time between SIGTERM and SIGKILL. The API server would wait a minute for clients to
+  /// disconnect.
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   private static final int LOG_BYTES = 3000;
@@ -28,10 +29,8 @@ final class Component {
   private final HealthCheck health;
   private @Nullable Process process;
 
-  /// @param name the program's name, which its log and pid file bear
-  /// @param command the program and its arguments
-  /// @param folder the sandbox's folder, with `logs` and `pids`
-  /// @param health tells whether it is ready
+  /// @param name also names the log and PID files
+  /// @param folder the sandbox directory, which contains `logs` and `pids`
   Component(String name, List<String> command, Path folder, HealthCheck health) {
     this.name = name;
     this.command = List.copyOf(command);
@@ -39,7 +38,7 @@ final class Component {
     this.health = health;
   }
 
-  /// Starts it, unless it runs.
+  /// Starts the process, unless it is running.
   synchronized void start() throws IOException {
     if (process != null && process.isAlive()) {
       return;
@@ -47,7 +46,7 @@ final class Component {
     Files.createDirectories(log().getParent());
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
-    // Nothing of this user's environment (proxies, Go's settings) is to reach it.
+    // The user's environment, such as proxy and Go settings, must not affect the component.
     builder.environment().clear();
     builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
     builder.environment().put("GOGC", "400"); // trades memory for CPU
@@ -59,10 +58,10 @@ final class Component {
     }
   }
 
-  /// Waits until it is ready.
+  /// Waits until the health check succeeds.
   ///
-  /// @throws IllegalStateException when it ends before, or takes too long; the text has its last
-  ///   words
+  /// @throws IllegalStateException if the process exits or the wait times out; the message includes
+  ///   the end of the log
   void awaitReady() {
     try {
       Await.until(name + " is ready", READY_WITHIN, this::readyOrDead);
@@ -74,7 +73,7 @@ final class Component {
     }
   }
 
-  /// Stops it and returns when it is gone.
+  /// Stops the process and waits for it to exit.
   synchronized void stop() throws IOException {
     if (process != null) {
       process.destroy();
@@ -97,7 +96,7 @@ final class Component {
     }
   }
 
-  /// Its process id; 0 when it does not run.
+  /// The PID, or 0 if the process is not running.
   synchronized long pid() {
     return process != null && process.isAlive() ? process.pid() : 0;
   }

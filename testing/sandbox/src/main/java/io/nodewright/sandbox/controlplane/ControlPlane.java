@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 
-/// The control plane of one sandbox.
+/// The etcd, API server, controller manager and optional scheduler of one sandbox.
 public final class ControlPlane implements AutoCloseable {
   private static final String AUDIT_POLICY =
       """
@@ -36,10 +36,10 @@ public final class ControlPlane implements AutoCloseable {
     this.folder = folder;
   }
 
-  /// Starts all of it with an empty store and returns when it is ready.
+  /// Starts all components and waits until they are ready.
   ///
-  /// @throws IOException when files cannot be written or a program cannot be started
-  /// @throws IllegalStateException when a program does not become ready
+  /// @throws IOException if a file cannot be written or a program cannot be started
+  /// @throws IllegalStateException if a component does not become ready
   public static ControlPlane start(ControlPlaneSettings settings) throws IOException {
     ControlPlane plane = new ControlPlane(settings.folder());
     try {
@@ -65,7 +65,6 @@ public final class ControlPlane implements AutoCloseable {
     return folder.resolve("kubeconfig");
   }
 
-  /// The API server's port.
   public int apiPort() {
     return apiPort;
   }
@@ -80,14 +79,12 @@ public final class ControlPlane implements AutoCloseable {
     return authority.localhostTls();
   }
 
-  /// Writes into `keys` what a member of the cluster shows: `ca.crt`, `NAME.crt`, `NAME.key` and
-  /// `NAME.kubeconfig`.
+  /// Issues credentials for a cluster component, such as a kubelet. Writes `ca.crt`, `NAME.crt`,
+  /// `NAME.key` and `NAME.kubeconfig` to the directory `keys`.
   ///
-  /// @param name of the files
-  /// @param user who it is to Kubernetes
-  /// @param groups what groups the user is in
-  /// @param addresses names and addresses of a server, as `DNS:…` or `IP:…`; empty for a client
-  /// @param server the API server's address for this member
+  /// @param user the Kubernetes user name in the certificate
+  /// @param addresses subject alternative names, as `DNS:…` or `IP:…`; empty for a client
+  /// @param server the API server URL for the kubeconfig
   public void writeMember(
       Path keys,
       String name,
@@ -104,24 +101,24 @@ public final class ControlPlane implements AutoCloseable {
         Kubeconfig.of(server, authority.certificatePem(), identity));
   }
 
-  /// Stops the API server alone; returns when it is gone.
+  /// Stops only the API server, and waits for it to exit.
   public void stopApiServer() throws IOException {
     component(API_SERVER).stop();
   }
 
-  /// Starts the API server again; returns when it is ready.
+  /// Restarts a stopped API server and waits until it is ready.
   public void startApiServer() throws IOException {
     startAndAwait(API_SERVER);
   }
 
-  /// The process ids of what runs, by program, in starting order; 0 for what does not run.
+  /// The PID of each component, in start order; 0 for one that is not running.
   public Map<String, Long> processes() {
     Map<String, Long> pids = new LinkedHashMap<>();
     components.forEach((name, component) -> pids.put(name, component.pid()));
     return pids;
   }
 
-  /// Stops all of it, what was started last first.
+  /// Stops the components in reverse start order.
   @Override
   public void close() throws IOException {
     for (Component component : List.copyOf(components.values()).reversed()) {

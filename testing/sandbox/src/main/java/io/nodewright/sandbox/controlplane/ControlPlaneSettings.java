@@ -3,18 +3,18 @@ package io.nodewright.sandbox.controlplane;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// What a control plane is started with.
+/// Settings for starting a control plane.
 ///
-/// @param folder the sandbox's folder, for data, keys, logs and pid files
-/// @param binaries the folder with the programs
-/// @param nodeGrace how long a node may say nothing before it counts as not ready
-/// @param audit whether the API server writes down each request, in [#auditLog]
-/// @param scheduler whether Pods are placed on nodes
-/// @param reach from where it is reached
+/// @param folder the sandbox directory, for data, keys, logs and PID files
+/// @param binaries the directory with the executables
+/// @param nodeGrace how long a node may miss heartbeats before it is marked not ready
+/// @param audit whether the API server logs each request to [#auditLog]
+/// @param scheduler whether to run kube-scheduler
+/// @param reach the API server's external address, if any, and the Service CIDR
 public record ControlPlaneSettings(
     Path folder, Path binaries, Duration nodeGrace, boolean audit, boolean scheduler, Reach reach) {
 
-  /// One JSON object a line for each answered request, without bodies.
+  /// The audit log: one JSON object per line for each completed request, without bodies.
   public Path auditLog() {
     return folder.resolve("logs/audit.log");
   }

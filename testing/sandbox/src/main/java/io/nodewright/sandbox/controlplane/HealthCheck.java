@@ -7,7 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
-/// Asks a component on this computer whether it is ready.
+/// An HTTP readiness check of a control plane component.
 final class HealthCheck {
   private final HttpClient client;
   private final HttpRequest request;
@@ -17,12 +17,11 @@ final class HealthCheck {
     this.request = HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(2)).build();
   }
 
-  /// Ready when `url` answers 200.
+  /// A check that succeeds if `url` responds with 200.
   static HealthCheck at(HttpClient client, String url) {
     return new HealthCheck(client, url);
   }
 
-  /// Whether it is ready now.
   boolean ready() {
     try {
       return client.send(request, BodyHandlers.discarding()).statusCode() == 200;

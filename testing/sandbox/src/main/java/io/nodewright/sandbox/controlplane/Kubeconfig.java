@@ -3,11 +3,11 @@ package io.nodewright.sandbox.controlplane;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/// The text of a kubeconfig that names one cluster and one user.
+/// Generates a kubeconfig with one cluster and one user.
 final class Kubeconfig {
   private Kubeconfig() {}
 
-  /// A kubeconfig for `who` at `server`, with all certificates inside.
+  /// Returns the YAML, with the certificates and the key embedded.
   static String of(String server, String authority, CertificateAuthority.Identity who) {
     return """
         apiVersion: v1

@@ -7,12 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// `kubectl nodewright dashboard` for the demo's cluster. It ends when this JVM does.
+/// Runs `kubectl nodewright dashboard` for the demo's cluster, until this JVM exits.
 final class DashboardProcess {
 
   private DashboardProcess() {}
 
-  /// Starts it and returns its address; empty unless `./nodewright` has named a built plugin.
+  /// Starts the dashboard and returns its URL; empty unless `./nodewright` passed the plugin's path
+  /// in `nodewright.plugin`.
   static Optional<String> start(Sandbox sandbox) throws IOException {
     String plugin = System.getProperty("nodewright.plugin");
     if (plugin == null) {

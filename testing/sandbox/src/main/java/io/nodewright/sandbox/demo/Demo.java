@@ -28,16 +28,16 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The rollout of the sample packages on a sandbox of its own.
+/// A rollout of the sample packages in a temporary sandbox.
 final class Demo implements AutoCloseable {
 
-  /// The resource that is rolled out.
+  /// The name of the NodeWright in the manifest.
   static final String NODE_WRIGHT = "host-basics";
 
   private static final String MANIFEST = "samples/resources/host-basics.yaml";
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /// What each host must have in the end.
+  /// Files that must exist on every host after the rollout.
   private static final List<String> HOST_FILES =
       List.of(
           "/etc/modules-load.d/50-nodewright-modules.conf",
@@ -150,13 +150,13 @@ final class Demo implements AutoCloseable {
     return missing;
   }
 
-  /// The folder that a node has as its root.
+  /// The node's root directory on the local machine.
   Path hostOf(String node) {
     return sandbox.node(node).root();
   }
 
-  /// Makes the next demo start sooner, while somebody looks around; returns at once. Without it the
-  /// next one starts all the same.
+  /// Creates the operator's AOT cache in the background, so that the next demo starts faster. A
+  /// failure is harmless.
   void prepareNext() {
     Thread.ofVirtual()
         .name("prepare-next")
@@ -172,7 +172,7 @@ final class Demo implements AutoCloseable {
 
   @Override
   public void close() {
-    operator.kill(); // its cluster goes with it: nobody waits for its lease
+    operator.kill(); // the cluster stops too, so the lease need not be released
     sandbox.close();
   }
 }

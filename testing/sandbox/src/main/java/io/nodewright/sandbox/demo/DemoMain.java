@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `nodewright demo`: a cluster on this computer, and a rollout on it that can be watched.
+/// `nodewright demo`: starts a local cluster and shows a rollout on it.
 @Command(
     name = "demo",
     description = "Start a temporary cluster and roll out three sample packages.",

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Reads a small fleet from the API server, as one snapshot for the engine.
+/// Lists the objects of a small cluster and builds the snapshot that the engine takes as input.
 public final class FleetReading {
 
   private final KubernetesClient client;
@@ -31,15 +31,15 @@ public final class FleetReading {
   private final EngineSettings settings;
   private final NodeViews nodeViews = new NodeViews();
 
-  /// @param namespace the operator's
-  /// @param settings those that the operator decides by
+  /// @param namespace the operator's namespace
+  /// @param settings must match the operator's settings
   public FleetReading(KubernetesClient client, String namespace, EngineSettings settings) {
     this.client = client;
     this.namespace = namespace;
     this.settings = settings;
   }
 
-  /// What there is now.
+  /// Reads the current state from the API server.
   public FleetSnapshot now() {
     SortedMap<String, NodeView> nodes = new TreeMap<>();
     client

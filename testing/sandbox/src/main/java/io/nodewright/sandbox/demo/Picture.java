@@ -16,9 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Nodes × packages at one moment, with the reason for each wait, as lines of text.
-///
-/// @param lines the table and what follows it
+/// A text table with the state of each package on each node, and the reason why a node is waiting.
 record Picture(List<String> lines) {
 
   private static final int CELL = 12;
@@ -27,11 +25,7 @@ record Picture(List<String> lines) {
     lines = List.copyOf(lines);
   }
 
-  /// Draws a NodeWright.
-  ///
-  /// @param seen the fleet
-  /// @param nodeWright the resource; it has to be in `seen`
-  /// @param decision what the engine says of it
+  /// Renders the table for `nodeWright`, given the engine's decision for it.
   static Picture of(FleetSnapshot seen, NodeWrightView nodeWright, Decision decision) {
     Collection<PackageSpec> packages = nodeWright.spec().packages().values();
     List<String> lines = new ArrayList<>();
@@ -78,7 +72,7 @@ record Picture(List<String> lines) {
         };
   }
 
-  /// The reasons of this node's waits, each package's where the node as a whole waits for nothing.
+  /// Why the node is waiting: its own wait reason if it has one, otherwise those of its packages.
   private static String waits(Decision decision, String node) {
     Optional<Verdict> whole =
         verdict(decision, node, "").filter(v -> v.reason() != Verdict.Reason.COMPLETE);

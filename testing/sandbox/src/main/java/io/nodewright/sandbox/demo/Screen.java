@@ -22,7 +22,8 @@ final class Screen {
     out.println(line);
   }
 
-  /// Reports progress. The `table` takes several API requests, so only a terminal asks for it.
+  /// Reports progress. Building the `table` takes several API requests, so it is built only for a
+  /// terminal.
   void progress(long complete, int total, Supplier<List<String>> table) {
     if (terminal) {
       draw(table.get());

@@ -1,6 +1,5 @@
-/// The demo: a rollout on a sandbox, shown while it happens. It reads the fleet like the operator
-/// does and shows the engine's own verdicts; it has no opinion of its own on why a node waits.
-/// `./nodewright demo` starts it.
+/// `./nodewright demo`: runs a rollout in a sandbox and shows its progress. The wait reasons come
+/// from running the engine on the cluster's state, as the operator does.
 @NullMarked
 package io.nodewright.sandbox.demo;
 

@@ -12,13 +12,12 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Pretends to run containers: each is a timer.
+/// The container runtime of hollow nodes. Simulates each container with a timer.
 public final class HollowRuntime implements ContainerRuntime {
   private final HollowStep.Rule rule;
   private final Reporting reporting;
 
-  /// @param rule decides how long a container takes and how it ends
-  /// @param reporting how much is told of each pod
+  /// @param rule decides each container's duration and exit code
   public HollowRuntime(HollowStep.Rule rule, Reporting reporting) {
     this.rule = rule;
     this.reporting = reporting;
@@ -56,7 +55,7 @@ public final class HollowRuntime implements ContainerRuntime {
 
     @Override
     public void close() {
-      // Nothing was made.
+      // Nothing to clean up.
     }
   }
 

@@ -4,21 +4,20 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 
-/// What a pretended run of a container comes to.
+/// The outcome of one simulated container run on a hollow node.
 ///
-/// @param takes how long it seems to run
-/// @param exitCode how it seems to end
+/// @param takes how long the container runs
 public record HollowStep(Duration takes, int exitCode) {
-  /// Decides on each pretended run.
+  /// Decides the outcome of each simulated container run.
   @FunctionalInterface
   public interface Rule {
-    /// What the run of `container` of `pod` comes to.
+    /// Returns the outcome of running `container`.
     ///
-    /// @param attempt how often this container of this pod ran before
+    /// @param attempt how many times this container has run before in this pod
     HollowStep of(Pod pod, Container container, int attempt);
   }
 
-  /// Every container succeeds; a pod's init containers take `each`, its containers nothing.
+  /// A rule under which every container succeeds: init containers after `each`, others immediately.
   public static Rule succeedAfter(Duration each) {
     return (pod, container, _) ->
         new HollowStep(pod.getSpec().getContainers().contains(container) ? Duration.ZERO : each, 0);

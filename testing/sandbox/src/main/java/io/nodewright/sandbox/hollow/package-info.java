@@ -1,6 +1,5 @@
-/// Nodes that only pretend: their containers are timers. A thousand of them fit into one JVM, which
-/// is what tests of a fleet need. All else, statuses and back-off included, is the kubelet's own
-/// code.
+/// Hollow nodes, which simulate containers with timers, so that a thousand nodes fit in one JVM.
+/// Pod status and back-off come from the same kubelet code as on other sandbox nodes.
 @NullMarked
 package io.nodewright.sandbox.hollow;
 

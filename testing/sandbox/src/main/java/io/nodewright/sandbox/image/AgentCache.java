@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The agent's start cache, made by a run of one package on an empty host.
+/// Creates the agent's AOT cache, with a training run that applies one package to an empty host.
 final class AgentCache {
   private static final String STEP =
       "{\"name\":\"a\",\"path\":\"a.sh\",\"arguments\":[],\"returncodes\":[0],\"on_host\":true,"
@@ -23,10 +23,10 @@ final class AgentCache {
 
   private AgentCache() {}
 
-  /// The cache for an agent that is started as `command` says, with jars in `classPath`.
+  /// Returns the cache for an agent with this `command` and `classPath`, creating it if necessary.
   ///
-  /// @param keep where caches are kept from one sandbox to the next
-  /// @return the cache's file; empty when there is none and none can be made
+  /// @param keep the cache directory, shared between sandboxes
+  /// @return the cache file; empty if it cannot be created
   static List<Path> of(Path keep, List<String> command, List<Path> classPath) throws IOException {
     return StartCache.of(keep, command, classPath, argument -> train(argument, command, classPath));
   }
@@ -69,7 +69,8 @@ final class AgentCache {
                 "PATH", "/usr/bin:/bin",
                 "COPY_RESOLV", "false",
                 "SKYHOOK_RESOURCE_ID", "a-0-1_a_1.0.0",
-                // The run is on this computer and changes no root: the host is an empty folder.
+                // Do not chroot: the training runs on the local machine, with a temporary directory
+                // as the host.
                 "NODEWRIGHT_AGENT_ROOT_MODE", "prefix"));
     return builder.start();
   }

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// The agent of this build as a program of an image.
+/// Installs the agent into an image layer.
 final class AgentProgram {
   static final String MAIN = "io.nodewright.agent.AgentMain";
 
-  /// One class of each jar that the agent needs.
+  /// One class from each jar that the agent needs.
   private static final List<String> NEEDED = List.of(MAIN, "tools.jackson.core.JsonParser");
 
   private static final String FOLDER = "opt/nodewright-agent";
 
-  /// How the agent's JVM is started; the cache holds for these flags alone.
+  /// The agent's JVM flags. An AOT cache is valid only for the flags that it was created with.
   private static final List<String> FLAGS =
       List.of(
           "-XX:+UseSerialGC",
@@ -40,9 +40,9 @@ final class AgentProgram {
     return NEEDED.stream().map(AgentProgram::source).toList();
   }
 
-  /// Copies the agent's `classPath` into `layer`, with a cache that makes it start fast.
+  /// Copies the agent's `classPath` and an AOT cache into `layer`.
   ///
-  /// @param keep where such caches are kept from one sandbox to the next
+  /// @param keep the AOT cache directory, shared between sandboxes
   /// @return the command that starts the agent
   static List<String> install(List<Path> classPath, Path layer, Path keep) throws IOException {
     Path folder = Files.createDirectories(layer.resolve(FOLDER));

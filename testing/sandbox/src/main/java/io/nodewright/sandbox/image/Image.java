@@ -4,34 +4,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a container is made of.
+/// A container image in the sandbox's store.
 ///
-/// @param id names its content
-/// @param layers its layers as folders of the store, by their paths below the store, the top one
-///   first
-/// @param ground what it stands on
-/// @param config what is run in it
+/// @param id the `imageID` reported in container statuses
+/// @param layers directories relative to the store, top layer first
+/// @param ground the directories of the local machine that serve as the base image
 public record Image(String id, List<String> layers, Ground ground, Config config) {
   public Image {
     layers = List.copyOf(layers);
   }
 
-  /// What an image stands on.
+  /// The directories of the local machine that are mounted in place of a base image.
   public enum Ground {
-    /// Nothing: its layers have all it needs.
+    /// None; the layers are self-contained.
     NOTHING,
-    /// This computer's `/usr`, for reading.
+    /// The local `/usr`, read-only.
     USR,
-    /// This computer's `/usr` and, at `/opt/java`, the JDK that runs the sandbox.
+    /// The local `/usr`, and the sandbox's JDK at `/opt/java`.
     USR_AND_JDK
   }
 
-  /// What is run in an image unless a pod says otherwise.
+  /// The image's defaults, which a pod can override.
   ///
-  /// @param entrypoint the program and its first arguments
-  /// @param command arguments that a pod may replace
-  /// @param environment variables
-  /// @param folder the working folder
+  /// @param command default arguments, like `CMD` in a Dockerfile
+  /// @param folder the working directory
   public record Config(
       List<String> entrypoint,
       List<String> command,
@@ -49,12 +45,12 @@ public record Image(String id, List<String> layers, Ground ground, Config config
       folder = folder.isEmpty() ? "/" : folder;
     }
 
-    /// An image that runs nothing by itself.
+    /// A configuration without an entry point.
     public static Config empty() {
       return new Config(List.of(), List.of(), Map.of(), "/");
     }
 
-    /// An image that runs `entrypoint`.
+    /// A configuration with only an entry point.
     public static Config running(List<String> entrypoint) {
       return new Config(entrypoint, List.of(), Map.of(), "/");
     }

@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Package images that other processes offer to a running sandbox: a file for each reference, which
-/// names the package's folder. The store looks here for what it has not.
+/// Lets other processes add package images to a running sandbox.
 ///
-/// @param folder the folder with those files
+/// `folder` has one file per image reference, containing the path of the package directory. The
+/// image store checks it for images that it does not have.
 public record ImageInbox(Path folder) {
 
-  /// Offers the package in `source` under `reference`.
+  /// Registers the package directory `source` as the image `reference`.
   public void offer(String reference, Path source) throws IOException {
     if (!Files.isDirectory(source)) {
       throw new IOException(source + " is not a directory");
@@ -22,7 +22,7 @@ public record ImageInbox(Path folder) {
     Files.writeString(file(reference), source.toAbsolutePath().toString());
   }
 
-  /// The folder of the package that is offered under `reference`.
+  /// The package directory registered as `reference`.
   Optional<Path> find(String reference) throws IOException {
     Path file = file(reference);
     return Files.isRegularFile(file)

@@ -14,11 +14,11 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// The images that pods of a sandbox can use. What is put in can be used at once.
+/// The images available to a sandbox's pods. An added image can be used immediately.
 public final class ImageStore {
   private static final String BASE = "base";
 
-  /// Where the agent's caches outlive the store.
+  /// The agent's AOT caches, which are shared between sandboxes.
   private static final Path AGENT_CACHES =
       ProgramCache.caches(System.getenv()).resolve("nodewright-agent");
 
@@ -31,9 +31,9 @@ public final class ImageStore {
     this.inbox = inbox;
   }
 
-  /// An empty store in `folder`, whose former content is removed.
+  /// Creates an empty store in `folder`, deleting any previous content.
   ///
-  /// @param inbox has images that others offer
+  /// @param inbox supplies images registered by other processes
   public static ImageStore in(Path folder, ImageInbox inbox) throws IOException {
     FolderRemoval.of(folder);
     Files.createDirectories(folder);
@@ -41,15 +41,14 @@ public final class ImageStore {
     return new ImageStore(folder, inbox);
   }
 
-  /// Where its layers lie.
+  /// The directory that holds the layers.
   public Path folder() {
     return folder;
   }
 
-  /// The image called `reference`: `name:tag`, `name@sha256:…`, or `name`, which means
-  /// `name:latest`.
+  /// Looks up `name:tag`, `name@sha256:…`, or `name`, which means `name:latest`.
   ///
-  /// @throws IOException when it is offered but cannot be read
+  /// @throws IOException if the image is registered in the inbox but cannot be read
   public Optional<Image> find(String reference) throws IOException {
     Optional<Image> image = Optional.ofNullable(images.get(full(reference)));
     Optional<Path> offered = image.isPresent() ? Optional.empty() : inbox.find(reference);
@@ -60,16 +59,16 @@ public final class ImageStore {
     return image;
   }
 
-  /// Puts in a package: the content of `source` at `/skyhook-package`, on this computer's `/usr`.
+  /// Adds a package image, with `source` at `/skyhook-package` and the local `/usr` as its base.
   public void addPackage(String reference, Path source) throws IOException {
     Path layer = newLayer();
     FolderCopy.of(source, layer.resolve("skyhook-package"));
     put(reference, List.of(layer), Image.Ground.USR, Image.Config.empty());
   }
 
-  /// Puts in the agent of this build, from this JVM's class path.
+  /// Adds this build's agent, from this JVM's class path.
   ///
-  /// @throws IllegalStateException when the agent is not on the class path
+  /// @throws IllegalStateException if the agent is not on the class path
   public void addAgent(String reference) throws IOException {
     addAgent(reference, AgentProgram.currentBuild());
   }
@@ -81,26 +80,23 @@ public final class ImageStore {
     put(reference, List.of(layer), Image.Ground.USR_AND_JDK, Image.Config.running(command));
   }
 
-  /// Puts in the files below `source`, on this computer's `/usr`: an image for tests.
-  ///
-  /// @param entrypoint the program and its first arguments
+  /// Adds a test image, with `source` as its root directory and the local `/usr` as its base.
   public void addFiles(String reference, Path source, List<String> entrypoint) throws IOException {
     Path layer = newLayer();
     FolderCopy.of(source, layer);
     put(reference, List.of(layer), Image.Ground.USR, Image.Config.running(entrypoint));
   }
 
-  /// Puts in a whole root folder.
+  /// Adds a self-contained image with `source` as its root file system.
   public void addRoot(String reference, Path source, Image.Config config) throws IOException {
     Path layer = newLayer();
     FolderCopy.of(source, layer);
     put(reference, List.of(layer), Image.Ground.NOTHING, config);
   }
 
-  /// Puts in the image of an OCI layout, as `skopeo copy … oci:FOLDER` writes it.
+  /// Adds an image from an OCI layout, as written by `skopeo copy … oci:FOLDER`.
   ///
-  /// @throws IOException when the layout is damaged or has no image for this kind of computer
-  ///
+  /// @throws IOException if the layout is corrupt or has no image for this architecture
   /// @deprecated the sandbox no longer needs OCI layouts; use [#addFiles]
   @Deprecated
   public void addOciLayout(String reference, Path layout) throws IOException {
@@ -110,7 +106,7 @@ public final class ImageStore {
     images.put(nameOf(reference) + "@" + unpacked.digest(), image);
   }
 
-  /// Takes out the image called `reference`; pods that have it keep it.
+  /// Removes an image. Running containers are not affected.
   public void remove(String reference) {
     images.remove(full(reference));
   }

@@ -12,11 +12,10 @@ import java.util.Set;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/// Lays one layer of an image over those below it.
+/// Unpacks one image layer on top of the lower layers.
 ///
-/// A file `.wh.NAME` takes NAME of a lower layer away, and `.wh..wh..opq` all that lower layers
-/// have in its folder. Nothing is written outside the root, whatever the paths and links of the
-/// layer say.
+/// The whiteout file `.wh.NAME` deletes NAME from the lower layers, and `.wh..wh..opq` deletes
+/// their content of its directory. Paths and links that lead outside the root are rejected.
 final class LayerUnpacking {
   private static final String TAKEN_AWAY = ".wh.";
   private static final int MOST_LINKS = 40;
@@ -31,7 +30,7 @@ final class LayerUnpacking {
 
   /// Unpacks the tar archive `in`.
   ///
-  /// @throws IOException when it is damaged, or a path of it leads out of the root
+  /// @throws IOException if it is corrupt, or a path in it leads outside the root
   void unpack(InputStream in) throws IOException {
     TarArchiveInputStream tar = new TarArchiveInputStream(in, "UTF-8");
     for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
@@ -68,7 +67,7 @@ final class LayerUnpacking {
       Path target = below(entry.getLinkName());
       Files.createLink(path, realFolder(target).resolve(target.getFileName().toString()));
     } else if (entry.isCharacterDevice() || entry.isBlockDevice() || entry.isFIFO()) {
-      return; // devices are the node's own
+      return; // the node provides the devices
     } else {
       Files.copy(tar, path, StandardCopyOption.REPLACE_EXISTING);
     }
@@ -81,7 +80,7 @@ final class LayerUnpacking {
 
   private static void own(TarArchiveEntry entry, Path path) throws IOException {
     boolean root = Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
-    if (root) { // anybody else can only own it himself
+    if (root) { // only root can change the owner
       Files.setAttribute(path, "unix:uid", (int) entry.getLongUserId());
       Files.setAttribute(path, "unix:gid", (int) entry.getLongGroupId());
     }
@@ -105,7 +104,8 @@ final class LayerUnpacking {
     return path;
   }
 
-  /// The folder of `path` with its links followed below the root; made when it is not there.
+  /// Returns the parent directory of `path`, with links resolved inside the root. Creates it if it
+  /// is missing.
   private Path realFolder(Path path) throws IOException {
     Path at = root;
     for (Path part : root.relativize(path.getParent())) {

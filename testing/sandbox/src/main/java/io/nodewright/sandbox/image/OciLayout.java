@@ -18,7 +18,7 @@ import java.util.zip.GZIPInputStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// An image in the OCI image layout: a folder with `index.json` and blobs by their digests.
+/// Reads an OCI image layout: a directory with `index.json` and blobs named by digest.
 final class OciLayout {
   private static final JsonMapper JSON = new JsonMapper();
   private static final int GZIP_MAGIC = 0x1f8b;
@@ -29,7 +29,7 @@ final class OciLayout {
     this.folder = folder;
   }
 
-  /// Unpacks the image's layers, one over the other, into `root`.
+  /// Unpacks the image's layers into `root`, in order.
   Unpacked unpack(Path root) throws IOException {
     JsonNode described =
         manifestIn(JSON.readTree(Files.readAllBytes(folder.resolve("index.json"))));
@@ -44,7 +44,7 @@ final class OciLayout {
         described.path("digest").asString(), config(json(manifest.path("config")).path("config")));
   }
 
-  /// The manifest for this kind of computer; an index may lead to another index.
+  /// Finds the manifest for this architecture, following nested indexes.
   private JsonNode manifestIn(JsonNode index) throws IOException {
     for (JsonNode entry : index.path("manifests")) {
       if (entry.path("mediaType").asString("").contains("index")
@@ -65,7 +65,7 @@ final class OciLayout {
     }
   }
 
-  /// A blob, read twice: first to see that it has its digest.
+  /// Verifies a blob's digest, then opens it.
   private InputStream open(JsonNode descriptor) throws IOException {
     String digest = descriptor.path("digest").asString("");
     if (!digest.startsWith("sha256:")) {
@@ -122,9 +122,6 @@ final class OciLayout {
     return java.equals("aarch64") ? "arm64" : java;
   }
 
-  /// What an unpacked image was.
-  ///
-  /// @param digest the digest of its manifest
-  /// @param config what is run in it
+  /// The manifest digest and the configuration of an unpacked image.
   record Unpacked(String digest, Image.Config config) {}
 }

@@ -2,14 +2,15 @@ package io.nodewright.sandbox.kubelet;
 
 import java.time.Duration;
 
-/// A kubelet's pauses between tries: none before the first, then 10, 20, 40 … 300 seconds.
+/// The kubelet's exponential back-off: no delay before the first retry, then 10, 20, 40 … 300
+/// seconds.
 ///
-/// @param scale what each pause is multiplied with; below 1 for tests that cannot wait
+/// @param scale multiplies each delay; use a value below 1 to speed up tests
 public record BackOff(double scale) {
   private static final Duration FIRST = Duration.ofSeconds(10);
   private static final Duration LONGEST = Duration.ofMinutes(5);
 
-  /// A kubelet's own pauses.
+  /// The delays of a real kubelet.
   public static final BackOff REAL = new BackOff(1);
 
   public BackOff {
@@ -18,14 +19,14 @@ public record BackOff(double scale) {
     }
   }
 
-  /// The pause after the `failures`-th failure in a row, counting from 1, as a kubelet names it.
+  /// The unscaled delay after `failures` consecutive failures, as shown in status messages.
   public Duration named(int failures) {
     return failures <= 1
         ? Duration.ZERO
         : shorter(FIRST.multipliedBy(1L << Math.min(failures - 2, 10)));
   }
 
-  /// The same pause as it is really made.
+  /// The scaled delay after `failures` consecutive failures, which the kubelet actually waits.
   public Duration pause(int failures) {
     return Duration.ofMillis((long) (named(failures).toMillis() * scale));
   }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A kubelet's requests to a real API server.
+/// Sends the kubelet's pod requests to the API server.
 final class ClientPodApi implements PodApi {
   private static final Logger LOG = LoggerFactory.getLogger(ClientPodApi.class);
   private static final int NOT_FOUND = 404;
@@ -19,14 +19,13 @@ final class ClientPodApi implements PodApi {
 
   private final ApiRequests requests;
 
-  /// Sends through `requests`.
   ClientPodApi(ApiRequests requests) {
     this.requests = requests;
   }
 
   @Override
   public Answer writeStatus(Pod pod, PodStatus status) {
-    // The uid makes the write fail when another pod has taken the name.
+    // The UID makes the write fail if the pod was replaced by another of the same name.
     Map<String, Object> patch =
         Map.of("metadata", Map.of("uid", pod.getMetadata().getUid()), "status", status);
     return meaning(pod, requests.patch(path(pod) + "/status", ApiRequests.STRATEGIC_MERGE, patch));
@@ -52,7 +51,8 @@ final class ClientPodApi implements PodApi {
   private static Answer meaning(Pod pod, ApiRequests.Answer answer) {
     return switch (answer.status()) {
       case NOT_FOUND -> Answer.GONE;
-      // Also what a write is told that lost to others again and again; another pod it is only then.
+      // A 409 can also mean that the write kept losing to other writers. Only a UID mismatch means
+      // that the pod was replaced.
       case CONFLICT ->
           ANOTHER_UID.matcher(answer.problem()).find() ? Answer.GONE : Answer.TRY_AGAIN;
       case INVALID -> {

@@ -5,36 +5,32 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// One container of a pod: started, watched, restarted with growing pauses, ended with its pod.
+/// Runs one container: starts it, restarts it with back-off, and stops it when its pod terminates.
 final class ContainerLife {
-  /// What a container has come to.
+  /// Why a container is no longer being run.
   enum Outcome {
-    /// It did what it should and is not started again.
+    /// It succeeded and will not be restarted.
     SUCCEEDED,
-    /// It failed and is not started again.
+    /// It failed and will not be restarted.
     FAILED,
-    /// Its pod is to end.
+    /// Its pod is terminating.
     POD_ENDS,
-    /// Its node went down under it.
+    /// Its node went down.
     NODE_LOST
   }
 
-  /// When a container is started again.
+  /// The restart policy of one container.
   enum Restart {
-    /// Whenever it ends.
     ALWAYS,
-    /// When it fails.
     ON_FAILURE,
-    /// Never.
     NEVER;
 
-    /// What `policy`, a pod's `restartPolicy`, means for an init container: success ends it in any
-    /// case.
+    /// Maps a pod's `restartPolicy` for an init container, which is never restarted after success.
     static Restart ofInit(String policy) {
       return policy.equals("Never") ? NEVER : ON_FAILURE;
     }
 
-    /// What `policy` means for an ordinary container.
+    /// Maps a pod's `restartPolicy` for a regular container.
     static Restart ofMain(String policy) {
       return switch (policy) {
         case "Never" -> NEVER;
@@ -52,7 +48,7 @@ final class ContainerLife {
     }
   }
 
-  /// A kubelet forgets old failures of a container that ran for twice the longest pause.
+  /// The kubelet resets the back-off of a container that ran for twice the maximum delay.
   private static final Duration LONG_RUN = Duration.ofMinutes(10);
 
   private static final Duration SOON = Duration.ofSeconds(1);
@@ -69,7 +65,7 @@ final class ContainerLife {
     this.restart = restart;
   }
 
-  /// Runs it to its end. Blocks.
+  /// Blocks until the container has terminated and will not be restarted.
   Outcome run() {
     int failures = 0;
     while (true) {
@@ -136,7 +132,7 @@ final class ContainerLife {
   private boolean pauseBeforePull(String message, int misses) {
     work.change(container, record -> record.waits("ErrImagePull", message));
     Duration pause = work.backOff().pause(misses + 1);
-    // A kubelet shows the failed pull for a moment before it says that it backs off.
+    // A real kubelet briefly reports ErrImagePull before ImagePullBackOff.
     if (!work.life().pause(pause.dividedBy(10))) {
       return false;
     }
@@ -167,7 +163,7 @@ final class ContainerLife {
     return work.life().pause(pause);
   }
 
-  /// Asks it to end, and after the pod's grace makes it end.
+  /// Sends SIGTERM, then SIGKILL after the pod's grace period.
   private ContainerExit stop(RunningContainer running) {
     CompletableFuture<ContainerExit> exit = running.exit();
     Duration grace = work.life().ending().map(PodEnding::grace).orElse(Duration.ZERO);

@@ -5,28 +5,25 @@ import io.nodewright.sandbox.kubelet.ContainerState.Running;
 import io.nodewright.sandbox.kubelet.ContainerState.Waiting;
 import java.util.List;
 
-/// What is known of one container of a pod.
+/// The kubelet's immutable record of one container, from which its status is built.
 ///
-/// @param state what it does now
-/// @param before the run before this one; empty or one
-/// @param restarts how often it was started again
-/// @param imageId the id of its image; empty before it was found
+/// @param before the previous run; at most one element
+/// @param imageId empty until the image is found
 record ContainerRecord(ContainerState state, List<Ended> before, int restarts, String imageId) {
   ContainerRecord {
     before = List.copyOf(before);
   }
 
-  /// A container that waits for its turn.
+  /// A container that has not started yet.
   static ContainerRecord waiting(String reason) {
     return new ContainerRecord(new Waiting(reason, ""), List.of(), 0, "");
   }
 
-  /// The same container, waiting.
   ContainerRecord waits(String reason, String message) {
     return new ContainerRecord(new Waiting(reason, message), lastRun(), restarts, imageId);
   }
 
-  /// The same container, started; a run after the first is a restart.
+  /// Returns a copy in the running state. Every run after the first counts as a restart.
   ContainerRecord runs(RunningContainer container) {
     return new ContainerRecord(
         new Running(container.id(), container.startedAt(), container.ready().isDone()),
@@ -35,14 +32,13 @@ record ContainerRecord(ContainerState state, List<Ended> before, int restarts, S
         container.imageId());
   }
 
-  /// The same container, ready, if `container` is still the one that runs.
+  /// Returns a copy marked ready, or this record if `container` is no longer the current run.
   ContainerRecord serves(RunningContainer container) {
     return state instanceof Running(var id, var startedAt, _) && id.equals(container.id())
         ? new ContainerRecord(new Running(id, startedAt, true), before, restarts, imageId)
         : this;
   }
 
-  /// The same container, ended.
   ContainerRecord ends(ContainerExit exit) {
     Ended ended =
         switch (state) {
@@ -53,22 +49,18 @@ record ContainerRecord(ContainerState state, List<Ended> before, int restarts, S
     return new ContainerRecord(ended, before, restarts, imageId);
   }
 
-  /// Whether it runs and serves.
   boolean ready() {
     return state instanceof Running(_, _, var ready) && ready;
   }
 
-  /// Whether it ended well.
   boolean succeeded() {
     return state instanceof Ended(_, _, var exit) && exit.succeeded();
   }
 
-  /// Whether it ended badly.
   boolean failed() {
     return state instanceof Ended(_, _, var exit) && !exit.succeeded();
   }
 
-  /// Whether it was ever started.
   boolean everRan() {
     return !(state instanceof Waiting) || !before.isEmpty();
   }

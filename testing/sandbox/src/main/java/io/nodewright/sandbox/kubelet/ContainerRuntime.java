@@ -4,24 +4,23 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 /// Runs the containers of one node.
 public interface ContainerRuntime {
-  /// Makes ready what the containers of `pod` share. Returns at once when something is missing,
-  /// such as a ConfigMap of a volume; the kubelet then tries again later.
+  /// Prepares what the containers of `pod` share, such as volumes. Does not wait if something is
+  /// missing, such as a ConfigMap; the kubelet retries later.
   PodOpening open(Pod pod);
 
-  /// How much of the life of `pod` the kubelet tells the API server.
+  /// Which status changes of `pod` the kubelet reports to the API server.
   Reporting reporting(Pod pod);
 
-  /// Whether the node is up. While it is not, its kubelet is away too: it tells nothing and ends
-  /// nothing.
+  /// Whether the node is up. While it is down, the kubelet neither updates nor deletes its pods.
   boolean up();
 
-  /// How much of a pod's life is told.
+  /// Which pod status changes are reported to the API server.
   enum Reporting {
-    /// Every change, as a kubelet does.
+    /// Every change, like a real kubelet.
     EVERY_CHANGE,
-    /// When a pod begins to run and when it ends.
+    /// Only the start of the pod and its phase changes.
     PHASES,
-    /// Only its end. Two requests less a pod, for scale tests.
+    /// Only the terminal phase. Saves two requests per pod in scale tests.
     END
   }
 }

@@ -16,31 +16,31 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The kubelet of all nodes of a sandbox. It watches the bound pods, once, and gives each pod of
-/// its nodes a worker.
+/// A simulated kubelet for all nodes of a sandbox. It uses one watch for all bound pods, and starts
+/// a worker for each pod on its nodes.
 public final class Kubelet implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Kubelet.class);
 
   private final KubeletParts parts;
   private final Map<String, NodeRuntime> nodes = new ConcurrentHashMap<>();
   private final Map<String, PodWorker> workers = new HashMap<>();
-  // The watch may still show an earlier state of a pod whose worker is done.
+  // UIDs of pods whose worker has finished. The watch may still deliver earlier states of them.
   private final Set<String> finished = new HashSet<>();
   private final SharedIndexInformer<Pod> pods;
   private boolean closed;
 
-  /// Starts watching through `client`. Until nodes are added, nothing is done.
+  /// Starts watching pods. No pod runs until its node is added.
   public Kubelet(KubernetesClient client, BackOff backOff) {
     ExecutorService executor =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("pod-", 0).factory());
     parts = new KubeletParts(new ClientPodApi(new ApiRequests(client)), executor, backOff);
     pods = client.pods().inAnyNamespace().withoutField("spec.nodeName", "").runnableInformer(0);
     pods.addEventHandler(new Events());
-    pods.exceptionHandler((_, _) -> true); // for ever, as a kubelet does: by itself it ends at some
+    pods.exceptionHandler((_, _) -> true); // always retry; by default some errors stop the informer
     pods.run();
   }
 
-  /// Takes on `node` and the pods that are bound to it already.
+  /// Starts managing `node`, including the pods that are already bound to it.
   public void add(NodeRuntime node) {
     nodes.put(node.name(), node);
     pods.getStore().list().stream()
@@ -48,12 +48,7 @@ public final class Kubelet implements AutoCloseable {
         .forEach(this::see);
   }
 
-  /// Lets go of the node called `name`: its pods are not looked after any more.
-  public void remove(String name) {
-    nodes.remove(name);
-  }
-
-  /// Ends all containers and tells nobody: the pods stay as they are in the API.
+  /// Kills all containers without updating their pods in the API server.
   @Override
   public void close() {
     pods.stop();
@@ -94,7 +89,7 @@ public final class Kubelet implements AutoCloseable {
               try {
                 worker.run();
               } catch (RuntimeException e) {
-                // One pod that we fail on is to stop no other.
+                // A failure in one pod's worker must not affect other pods.
                 LOG.error("worker for pod {} failed", uid, e);
               }
               done(uid);
@@ -116,7 +111,7 @@ public final class Kubelet implements AutoCloseable {
     finished.remove(uid);
   }
 
-  /// A pod that somebody deletes after its worker is done.
+  /// Completes the deletion of a pod whose worker has already finished.
   private void removeLate(Pod pod, NodeRuntime node) {
     Long grace = pod.getMetadata().getDeletionGracePeriodSeconds();
     if (pod.getMetadata().getDeletionTimestamp() != null && grace != null && grace > 0) {

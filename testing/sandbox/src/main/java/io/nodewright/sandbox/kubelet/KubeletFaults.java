@@ -7,25 +7,24 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/// What goes wrong on a node on purpose, for tests.
+/// Injects kubelet faults for tests.
 public final class KubeletFaults {
   private volatile Duration statusDelay = Duration.ZERO;
   private final Map<PodVerdict.Refused, Predicate<Pod>> refusals = new ConcurrentHashMap<>();
 
-  /// Refuses from now on each new pod for which `which` holds, as a kubelet does that lacks room.
+  /// Rejects each new pod that matches `which`, like a kubelet on a full node.
   ///
-  /// @param reason the kubelet's word for it, such as `OutOfpods`
-  /// @param message more on it
+  /// @param reason the pod's status reason, such as `OutOfpods`
   public void refuse(String reason, String message, Predicate<Pod> which) {
     refusals.put(new PodVerdict.Refused(reason, message), which);
   }
 
-  /// Nothing goes wrong any more.
+  /// Stops rejecting pods. Does not reset [#delayPodStatus].
   public void clear() {
     refusals.clear();
   }
 
-  /// Why `pod` is not taken on, if so.
+  /// The rejection that applies to `pod`, if any.
   Optional<PodVerdict.Refused> refusal(Pod pod) {
     return refusals.entrySet().stream()
         .filter(refusal -> refusal.getValue().test(pod))

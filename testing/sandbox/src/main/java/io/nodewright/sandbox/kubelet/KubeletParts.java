@@ -2,14 +2,12 @@ package io.nodewright.sandbox.kubelet;
 
 import java.util.concurrent.ExecutorService;
 
-/// What all pods of a kubelet share.
+/// The dependencies that all pod workers share.
 ///
-/// @param api its requests
-/// @param executor runs each pod's work; gives every task a thread of its own
-/// @param backOff its pauses between tries
+/// @param executor must run each task on its own thread, because tasks block
 record KubeletParts(PodApi api, ExecutorService executor, BackOff backOff) {
 
-  /// What the pods of one node share.
+  /// Returns a copy whose API requests are held back while `node` is down.
   KubeletParts on(NodeRuntime node) {
     return new KubeletParts(new NodePodApi(api, node.runtime()), executor, backOff);
   }

@@ -3,10 +3,7 @@ package io.nodewright.sandbox.kubelet;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 
-/// The requests of one node's kubelet: none while the node is down.
-///
-/// @param api sends them
-/// @param runtime knows whether the node is up
+/// Wraps a [PodApi] so that a node sends no requests while it is down.
 record NodePodApi(PodApi api, ContainerRuntime runtime) implements PodApi {
   @Override
   public Answer writeStatus(Pod pod, PodStatus status) {

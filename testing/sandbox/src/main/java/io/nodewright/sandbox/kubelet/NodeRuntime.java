@@ -1,10 +1,7 @@
 package io.nodewright.sandbox.kubelet;
 
-/// What the kubelet knows of one of its nodes.
+/// A node that the kubelet manages.
 ///
-/// @param name the node's name
-/// @param address the node's address, which its pods report as theirs
-/// @param runtime runs its containers
-/// @param faults what goes wrong on it
+/// @param address the node's IP address, which its pods also report as their own
 public record NodeRuntime(
     String name, String address, ContainerRuntime runtime, KubeletFaults faults) {}

@@ -3,23 +3,19 @@ package io.nodewright.sandbox.kubelet;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 
-/// What a kubelet asks of the API server about pods.
+/// The pod requests that the kubelet sends to the API server.
 interface PodApi {
-  /// Writes `status` to `pod`, merging it as kubelets do.
-  ///
-  /// @return what came of it
+  /// Updates the pod's status with a strategic merge patch, like a real kubelet.
   Answer writeStatus(Pod pod, PodStatus status);
 
-  /// Deletes `pod` for good: its containers have ended.
+  /// Deletes `pod` with a grace period of zero, once its containers have terminated.
   Answer remove(Pod pod);
 
-  /// What came of a request.
   enum Answer {
-    /// Done.
     DONE,
-    /// There is no such pod any more, or another one of its name.
+    /// The pod no longer exists, or was replaced by another of the same name.
     GONE,
-    /// The server did not take it now; worth another try.
+    /// The request failed and should be retried.
     TRY_AGAIN
   }
 }

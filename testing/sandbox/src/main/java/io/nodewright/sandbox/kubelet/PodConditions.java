@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// The conditions of a pod that a kubelet keeps.
+/// Computes the pod conditions that the kubelet owns.
 final class PodConditions {
   private final Pod pod;
   private final PodFacts facts;
@@ -24,7 +24,6 @@ final class PodConditions {
     this.now = now;
   }
 
-  /// The conditions of a pod with these facts.
   static List<PodCondition> of(Pod pod, PodFacts facts, PodPhase phase, String now) {
     return new PodConditions(pod, facts, phase, now).all();
   }
@@ -77,7 +76,7 @@ final class PodConditions {
     return new PodConditionBuilder()
         .withType(type)
         .withStatus(status)
-        // Empty rather than absent: a merge keeps what is absent.
+        // Send empty strings, because a merge patch keeps the old value of an absent field.
         .withReason(reason)
         .withMessage(message)
         .withLastTransitionTime(since(type, status))

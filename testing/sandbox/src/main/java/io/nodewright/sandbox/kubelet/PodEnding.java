@@ -2,18 +2,18 @@ package io.nodewright.sandbox.kubelet;
 
 import java.time.Duration;
 
-/// Why a pod's containers are to end before they are done.
+/// Why a pod's containers must be stopped before they finish.
 sealed interface PodEnding {
-  /// How long they have between SIGTERM and SIGKILL.
+  /// The time between SIGTERM and SIGKILL.
   Duration grace();
 
-  /// Somebody deletes the pod.
+  /// The pod is being deleted.
   record Deleted(Duration grace) implements PodEnding {}
 
-  /// Its `activeDeadlineSeconds` are over.
+  /// The pod has exceeded its `activeDeadlineSeconds`.
   record DeadlineExceeded(Duration grace) implements PodEnding {}
 
-  /// The sandbox stops; the pod's state is left as it is.
+  /// The sandbox is shutting down. The pod's status is left unchanged.
   record SandboxStopped() implements PodEnding {
     @Override
     public Duration grace() {

@@ -3,13 +3,12 @@ package io.nodewright.sandbox.kubelet;
 import java.time.Instant;
 import java.util.SequencedMap;
 
-/// All that a pod's status is made of.
+/// The inputs from which a pod's status is computed.
 ///
-/// @param init its init containers, in their order
-/// @param main its containers, in their order
-/// @param verdict what the kubelet has decided on the pod as a whole
-/// @param startTime when the kubelet took it on
-/// @param address its node's and its own address
+/// @param init the init containers by name, in spec order
+/// @param main the regular containers by name, in spec order
+/// @param startTime when the kubelet admitted the pod
+/// @param address the IP address of both the node and the pod
 record PodFacts(
     SequencedMap<String, ContainerRecord> init,
     SequencedMap<String, ContainerRecord> main,

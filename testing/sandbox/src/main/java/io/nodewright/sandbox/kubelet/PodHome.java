@@ -2,14 +2,14 @@ package io.nodewright.sandbox.kubelet;
 
 import io.fabric8.kubernetes.api.model.Container;
 
-/// Where the containers of one pod run.
+/// The prepared environment in which one pod's containers run, like a CRI pod sandbox.
 public interface PodHome extends AutoCloseable {
   /// Starts `container`.
   ///
-  /// @param attempt how often it was started before
+  /// @param attempt how many times it was started before
   StartOutcome start(Container container, int attempt);
 
-  /// Takes away what the containers shared. Their logs stay.
+  /// Removes what the containers shared, such as volumes. Their logs are kept.
   @Override
   void close();
 }

@@ -8,47 +8,49 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// A pod's time: everything that waits for something waits here, and is woken when the pod is to
-/// end.
+/// Signals that a pod must terminate. The pod's threads wait through this class, so that the signal
+/// wakes them.
 final class PodLife {
   private final CompletableFuture<PodEnding> ending = new CompletableFuture<>();
   private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
-  /// Ends the pod. Only the first reason counts.
+  /// Requests termination. Only the first reason is kept.
   void end(PodEnding why) {
     ending.complete(why);
   }
 
-  /// Ends the pod after `time`, unless it is over by then.
+  /// Requests termination after `time`.
   void endAfter(Duration time, PodEnding why) {
     Executor later =
         CompletableFuture.delayedExecutor(Math.max(0, time.toMillis()), TimeUnit.MILLISECONDS);
     later.execute(() -> end(why));
   }
 
-  /// The pod is gone from the API: no grace is left.
+  /// Signals that the pod no longer exists in the API server, which cancels any remaining grace
+  /// period.
   void vanish() {
     gone.complete(null);
     end(new PodEnding.Deleted(Duration.ZERO));
   }
 
-  /// Why the pod is to end; empty while it may live.
+  /// Why the pod must terminate; empty if termination has not been requested.
   Optional<PodEnding> ending() {
     return Optional.ofNullable(ending.getNow(null));
   }
 
-  /// Waits for `result`; empty when the pod is to end before.
+  /// Waits for `result`; empty if termination is requested first.
   <T> Optional<T> await(CompletableFuture<T> result) {
     join(CompletableFuture.anyOf(result, ending));
     return result.isDone() ? Optional.of(result.join()) : Optional.empty();
   }
 
-  /// Lets `time` pass; false when the pod is to end before.
+  /// Sleeps for `time`; returns false early if termination is requested.
   boolean pause(Duration time) {
     return !passes(ending, time);
   }
 
-  /// Waits for `result` at most `time`, and not once the pod is gone; false when it did not come.
+  /// Waits up to `time` for `result`, or until the pod no longer exists. Returns whether `result`
+  /// completed.
   boolean awaitWithin(CompletableFuture<?> result, Duration time) {
     return passes(CompletableFuture.anyOf(result, gone), time) && result.isDone();
   }

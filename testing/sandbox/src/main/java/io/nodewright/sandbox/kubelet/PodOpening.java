@@ -1,14 +1,10 @@
 package io.nodewright.sandbox.kubelet;
 
-/// Whether a pod's containers can be started.
+/// The result of preparing a pod to run its containers.
 public sealed interface PodOpening {
-  /// They can.
-  ///
-  /// @param home where they run
+  /// The pod's containers can be started in `home`.
   record Opened(PodHome home) implements PodOpening {}
 
-  /// They cannot yet.
-  ///
-  /// @param message what is missing
+  /// The pod cannot be prepared yet; `message` says what is missing.
   record Waiting(String message) implements PodOpening {}
 }

@@ -2,7 +2,6 @@ package io.nodewright.sandbox.kubelet;
 
 import java.util.Collection;
 
-/// A pod's phase.
 enum PodPhase {
   PENDING("Pending"),
   RUNNING("Running"),
@@ -15,17 +14,15 @@ enum PodPhase {
     this.text = text;
   }
 
-  /// The phase as the API has it.
+  /// The value of `status.phase`.
   String text() {
     return text;
   }
 
-  /// Whether nothing can change it any more.
   boolean terminal() {
     return this == SUCCEEDED || this == FAILED;
   }
 
-  /// The phase of a pod with these facts under `restartPolicy`.
   static PodPhase of(PodFacts facts, String restartPolicy) {
     PodPhase byContainers = byContainers(facts, restartPolicy);
     return switch (facts.verdict()) {

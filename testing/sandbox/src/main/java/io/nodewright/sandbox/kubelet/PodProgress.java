@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
 
-/// How far a pod's containers have come. Safe for the threads of its containers.
+/// The current state of each container of a pod. Thread-safe.
 final class PodProgress {
   private final SequencedMap<String, ContainerRecord> init = new LinkedHashMap<>();
   private final SequencedMap<String, ContainerRecord> main = new LinkedHashMap<>();
 
-  /// A pod of which nothing has run yet.
+  /// Starts with every container waiting.
   PodProgress(Pod pod) {
     boolean hasInit = !pod.getSpec().getInitContainers().isEmpty();
     String reason = hasInit ? "PodInitializing" : "ContainerCreating";
@@ -24,13 +24,11 @@ final class PodProgress {
     fill(main, pod.getSpec().getContainers(), reason);
   }
 
-  /// Changes what is known of the container `name`.
   synchronized void update(String name, UnaryOperator<ContainerRecord> change) {
     SequencedMap<String, ContainerRecord> records = init.containsKey(name) ? init : main;
     records.computeIfPresent(name, (_, record) -> change.apply(record));
   }
 
-  /// What is known of the container `name`.
   synchronized ContainerRecord of(String name) {
     ContainerRecord record = init.containsKey(name) ? init.get(name) : main.get(name);
     if (record == null) {
@@ -39,22 +37,23 @@ final class PodProgress {
     return record;
   }
 
-  /// The init containers now, in their order.
+  /// A snapshot of the init containers, in spec order.
   synchronized SequencedMap<String, ContainerRecord> init() {
     return new LinkedHashMap<>(init);
   }
 
-  /// The containers now, in their order.
+  /// A snapshot of the regular containers, in spec order.
   synchronized SequencedMap<String, ContainerRecord> main() {
     return new LinkedHashMap<>(main);
   }
 
-  /// Whether all init containers are done.
+  /// Whether all init containers have succeeded.
   synchronized boolean initialized() {
     return init.values().stream().allMatch(ContainerRecord::succeeded);
   }
 
-  /// Takes over what an earlier kubelet reported: what ran then was lost with it.
+  /// Restores the container states from the pod's status after a kubelet restart. Containers that
+  /// were running are marked as lost.
   ///
   /// @return whether any container had been started
   synchronized boolean recover(Pod pod, Instant now) {
@@ -68,7 +67,8 @@ final class PodProgress {
     return started;
   }
 
-  /// What ran when the kubelet gave the pod up ended in a way that nobody saw.
+  /// Marks the unfinished containers of a terminated pod as `ContainerStatusUnknown`, except those
+  /// whose turn never came.
   synchronized void giveUp(Instant now) {
     init.replaceAll((_, record) -> unseenEnd(record, record.everRan(), now));
     boolean initialized = initialized();

@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Writes one pod's status, always the newest, one request at a time. Containers do not wait for
-/// it: while the API server is away they run on, and what they came to is told afterwards.
+/// Writes one pod's latest status asynchronously, one request at a time. Containers keep running
+/// during an API server outage, and their status is written afterwards.
 final class PodReporter {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -53,12 +53,12 @@ final class PodReporter {
     }
   }
 
-  /// Completes when everything is told, or the pod is gone.
+  /// Completes when the writes in progress have finished, or the pod no longer exists.
   synchronized CompletableFuture<Void> told() {
     return idle;
   }
 
-  /// Tells nothing any more.
+  /// Discards the pending status and ignores later ones.
   synchronized void close() {
     closed = true;
     newest = null;

@@ -15,12 +15,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.SequencedMap;
 
-/// Words a pod's facts as a kubelet's status.
+/// Builds a pod's status as a real kubelet would report it.
 final class PodStatusReport {
   private PodStatusReport() {}
 
-  /// The status of `pod` with `facts`, at `now`. Conditions that are as in `pod` keep their time,
-  /// and those that others own are left alone.
+  /// Returns the status at `now`. Unchanged conditions keep their transition time, and conditions
+  /// that the kubelet does not own are omitted.
   static PodStatus of(Pod pod, PodFacts facts, Instant now) {
     PodPhase phase = PodPhase.of(facts, pod.getSpec().getRestartPolicy());
     PodStatusBuilder status =
@@ -49,7 +49,7 @@ final class PodStatusReport {
         .build();
   }
 
-  /// A time as the API has it: whole seconds, UTC.
+  /// Formats a Kubernetes timestamp: whole seconds, in UTC.
   static String text(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }

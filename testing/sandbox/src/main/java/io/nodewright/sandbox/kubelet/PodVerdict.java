@@ -1,19 +1,17 @@
 package io.nodewright.sandbox.kubelet;
 
-/// What a kubelet has decided on a pod as a whole.
+/// Whether the kubelet is running a pod, has terminated it or has rejected it.
 public sealed interface PodVerdict {
-  /// Its containers decide.
+  /// The phase follows from the container states.
   record Open() implements PodVerdict {}
 
-  /// It is over, and failed unless it had succeeded.
+  /// The kubelet terminated the pod. Its phase is `Failed` unless its containers had succeeded.
   ///
-  /// @param reason the pod's reason, such as `DeadlineExceeded`; empty for a pod that was deleted
-  /// @param message more on it; may be empty
+  /// @param reason the pod's status reason, such as `DeadlineExceeded`; empty for a deleted pod
   record Over(String reason, String message) implements PodVerdict {}
 
-  /// The kubelet did not take it on.
+  /// The kubelet did not admit the pod.
   ///
-  /// @param reason the pod's reason, such as `OutOfpods`
-  /// @param message more on it
+  /// @param reason the pod's status reason, such as `OutOfpods`
   record Refused(String reason, String message) implements PodVerdict {}
 }

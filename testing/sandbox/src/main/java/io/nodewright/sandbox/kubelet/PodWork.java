@@ -4,22 +4,19 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.function.UnaryOperator;
 
-/// What the parts of one pod's work share.
+/// The state that a pod's worker shares with the threads of its containers.
 ///
-/// @param pod the pod as it was bound
-/// @param life its time
-/// @param progress how far it has come
-/// @param backOff the pauses between tries
-/// @param changed is run after each change of `progress`
+/// @param pod the pod as the kubelet first saw it
+/// @param changed called after each change to `progress`
 record PodWork(Pod pod, PodLife life, PodProgress progress, BackOff backOff, Runnable changed) {
 
-  /// Changes what is known of `container` and tells it.
+  /// Updates the record of `container` and triggers a status report.
   void change(Container container, UnaryOperator<ContainerRecord> change) {
     progress.update(container.getName(), change);
     changed.run();
   }
 
-  /// The pod as kubelets name it in messages.
+  /// The pod as `name_namespace(uid)`, the format of kubelet messages.
   String podText() {
     var metadata = pod.getMetadata();
     return "%s_%s(%s)".formatted(metadata.getName(), metadata.getNamespace(), metadata.getUid());

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Works one pod from its binding to its end, on a thread of its own.
+/// Runs one pod from binding to termination, on its own thread.
 final class PodWorker implements Runnable {
   private static final Duration SOON = Duration.ofMillis(500);
   private static final PodVerdict OPEN = new PodVerdict.Open();
@@ -42,7 +42,6 @@ final class PodWorker implements Runnable {
     this.startTime = known == null ? Instant.now() : Instant.parse(known);
   }
 
-  /// The pod's time, through which it is ended.
   PodLife life() {
     return life;
   }
@@ -72,8 +71,8 @@ final class PodWorker implements Runnable {
     }
   }
 
-  /// A pod of an earlier kubelet: its containers died with that kubelet's node. One that must not
-  /// be restarted has failed; any other begins again.
+  /// Recovers a pod that was started before a kubelet restart, and whose containers have died.
+  /// Returns true if its restart policy is `Never`, so that it must not run again.
   private boolean recoveredAsLost() {
     boolean started =
         pod.getStatus().getStartTime() != null && progress.recover(pod, Instant.now());
@@ -155,8 +154,7 @@ final class PodWorker implements Runnable {
     reporter.told().join();
   }
 
-  /// Deletes the pod for good when that was asked for. A sandbox that is closed in between stops
-  /// trying.
+  /// Completes a requested deletion. Retries until it succeeds or the sandbox shuts down.
   void removeIfDeleted() {
     if (life.ending().filter(PodEnding.Deleted.class::isInstance).isEmpty()) {
       return;
@@ -183,7 +181,8 @@ final class PodWorker implements Runnable {
           case PHASES -> phase != PodPhase.PENDING || anythingRuns(facts);
           case END -> phase.terminal();
         };
-    // A hollow pod's first init container makes it "run" as far as anybody is told: once is enough.
+    // Unless every change is reported, write each phase only once, however many containers start in
+    // it.
     String told = phase.text() + verdict.get();
     boolean fresh = !told.equals(toldPhase.get());
     if (tells && (reporting == ContainerRuntime.Reporting.EVERY_CHANGE || fresh)) {
@@ -193,7 +192,8 @@ final class PodWorker implements Runnable {
     }
   }
 
-  /// The pod with what was told of it last: a condition that still holds keeps its time.
+  /// The pod with its last reported status, so that unchanged conditions keep their transition
+  /// time.
   private Pod seenLast() {
     Pod seen = new Pod();
     seen.setSpec(pod.getSpec());

@@ -3,28 +3,27 @@ package io.nodewright.sandbox.kubelet;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 
-/// A container that was started.
+/// A handle to a started container.
 public interface RunningContainer {
-  /// Its id, as the kubelet reports it.
+  /// The `containerID` in the container status.
   String id();
 
-  /// The id of its image, as the kubelet reports it.
+  /// The `imageID` in the container status.
   String imageId();
 
-  /// When it was started.
   Instant startedAt();
 
-  /// Completes when it is ready to serve; at once for a container that nobody asks.
+  /// Completes when the container is ready; by default, immediately.
   default CompletableFuture<Void> ready() {
     return CompletableFuture.completedFuture(null);
   }
 
-  /// Completes with its end.
+  /// Completes when the container terminates.
   CompletableFuture<ContainerExit> exit();
 
-  /// Asks it to end (SIGTERM).
+  /// Sends SIGTERM.
   void terminate();
 
-  /// Ends it (SIGKILL).
+  /// Sends SIGKILL.
   void kill();
 }

@@ -1,20 +1,16 @@
 package io.nodewright.sandbox.kubelet;
 
-/// What came of starting a container.
+/// The result of trying to start a container.
 public sealed interface StartOutcome {
-  /// It runs.
-  ///
-  /// @param container the container
   record Started(RunningContainer container) implements StartOutcome {}
 
-  /// Its image is not there; tried again with a growing pause.
+  /// The image was not found. The kubelet retries with back-off.
   ///
-  /// @param message what a kubelet would say
+  /// @param message for the container's waiting state
   record ImageMissing(String message) implements StartOutcome {}
 
-  /// It cannot be made; tried again.
+  /// The container could not be created. The kubelet retries.
   ///
-  /// @param reason the kubelet's word for it, such as `CreateContainerConfigError`
-  /// @param message what a kubelet would say
+  /// @param reason the waiting reason, such as `CreateContainerConfigError`
   record NotCreated(String reason, String message) implements StartOutcome {}
 }

@@ -1,7 +1,7 @@
-/// What a kubelet does with the Pods bound to a node: it runs their init containers in order, then
-/// their containers, restarts, delays and ends them, and reports all of it as a kubelet would. How
-/// a container is really run is behind [ContainerRuntime], so real nodes and hollow ones share
-/// every rule here. One watch serves all nodes of a sandbox.
+/// A simulated kubelet. It runs a pod's init containers in order and then its regular containers,
+/// restarts them with back-off, terminates them and reports the pod's status. Execution is
+/// delegated to a [ContainerRuntime], so hollow nodes and nodes with real processes share this
+/// code. One watch serves all nodes of a sandbox.
 @NullMarked
 package io.nodewright.sandbox.kubelet;
 

@@ -5,19 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// All that a machine needs to run one container.
+/// Everything needed to run one container on a node.
 ///
-/// @param own the container's folder for its changes, as the node sees it
-/// @param ownHere the same folder as this computer sees it
-/// @param layers the image's layers below the store, the top one first
-/// @param usr whether the image builds on this computer's `/usr`
-/// @param ownProcesses whether it sees its own processes only, rather than the node's
-/// @param mounts its mounts, in order
-/// @param environment its variables, all of them
-/// @param folder its working folder
+/// @param own the container's writable directory, as a path on the node
+/// @param ownHere the same directory, as a path on the local machine
+/// @param layers the image's layers relative to the store, top layer first
+/// @param usr whether the local `/usr` is mounted as the base image
+/// @param ownProcesses whether the container has its own PID namespace
+/// @param folder the working directory
 /// @param user `uid:gid`, or empty for root
-/// @param command the program and its arguments
-/// @param log the file of this computer that gets its output
+/// @param log the local file that receives the output
 public record ContainerPlan(
     String own,
     Path ownHere,

@@ -17,15 +17,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A container that runs as processes of a machine.
+/// A container that runs as processes in a node's namespaces.
 public final class ContainerProcess {
-  /// How long after its containers a machine may take to be seen down.
+  /// How long a node's shutdown may take after it has killed the containers.
   private static final Duration DOWN_WITHIN = Duration.ofSeconds(30);
 
-  /// Where the node shows the layers of images, see `machine.sh`.
+  /// Where `machine.sh` mounts the image store on a node.
   private static final String IMAGES_IN_NODE = "/run/sandbox/images/";
 
-  /// Containers of all machines of this computer that have not ended.
+  /// The running containers of all nodes in this JVM.
   private static final Set<ContainerProcess> RUNNING = ConcurrentHashMap.newKeySet();
 
   private final Machine machine;
@@ -41,9 +41,9 @@ public final class ContainerProcess {
     this.end = outer.onExit().thenCompose(this::judge);
   }
 
-  /// Starts what `plan` says on `machine`.
+  /// Starts the container.
   ///
-  /// @throws IOException when not even the first program can be started
+  /// @throws IOException if the launcher process cannot be started
   public static ContainerProcess start(Machine machine, ContainerPlan plan) throws IOException {
     Files.createDirectories(plan.ownHere());
     Files.createDirectories(plan.log().getParent());
@@ -56,17 +56,17 @@ public final class ContainerProcess {
     return new ContainerProcess(machine, plan, LinkedProcesses.start(builder));
   }
 
-  /// Completes with its end.
+  /// Completes when the container terminates.
   public CompletableFuture<End> end() {
     return end;
   }
 
-  /// Asks it to end (SIGTERM).
+  /// Sends SIGTERM to the container's main process.
   public void terminate() {
     first().ifPresent(ProcessHandle::destroy);
   }
 
-  /// Ends all of it (SIGKILL).
+  /// Sends SIGKILL to the container's main process.
   public void kill() {
     first().ifPresentOrElse(ProcessHandle::destroyForcibly, outer::destroyForcibly);
   }
@@ -78,7 +78,7 @@ public final class ContainerProcess {
     if (!problem.isEmpty()) {
       return CompletableFuture.completedFuture(new End.NotStarted(problem));
     }
-    // A machine that goes down has begun to when it kills its containers.
+    // A node that kills its containers during shutdown already reports that it is not up.
     if (machine.up()) {
       return CompletableFuture.completedFuture(new End.Exited(code));
     }
@@ -88,19 +88,19 @@ public final class ContainerProcess {
         .completeOnTimeout(new End.Exited(code), DOWN_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /// The container's first process: the one that the words before it made, and with processes of
-  /// its own the child of that.
+  /// The container's main process: the child of `nsenter`, or its grandchild if the container has
+  /// its own PID namespace.
   private Optional<ProcessHandle> first() {
     Optional<ProcessHandle> child = outer.children().findFirst();
     return plan.ownProcesses() ? child.flatMap(made -> made.children().findFirst()) : child;
   }
 
-  /// Ends what the container left running, as a container engine does by its cgroup: here it is
-  /// known by its mount namespace.
+  /// Kills processes that the container left behind. They are found by mount namespace, because
+  /// there is no cgroup.
   ///
-  /// The kernel gives the number of a namespace that is gone to the next one that is made. When a
-  /// container that runs has ours, nothing of this one is left; and what was started for one that
-  /// has not said its number yet is never ours.
+  /// The kernel reuses namespace numbers. If a running container has the same number, nothing of
+  /// this one remains. Processes of running containers are skipped, because one that is starting
+  /// may not have recorded its number yet.
   private void killRest() {
     RUNNING.remove(this);
     String name = namespace();
@@ -125,7 +125,7 @@ public final class ContainerProcess {
         .forEach(ProcessHandle::destroyForcibly);
   }
 
-  /// The name of its mount namespace; empty before it has one.
+  /// The ID of the container's mount namespace; empty until `container.sh` has recorded it.
   private String namespace() {
     try {
       Path name = plan.ownHere().resolve("mount-namespace");
@@ -175,19 +175,17 @@ public final class ContainerProcess {
     return String.join(":", plan.layers().stream().map(layer -> IMAGES_IN_NODE + layer).toList());
   }
 
-  /// How a container ended.
+  /// How a container terminated.
   public sealed interface End {
-    /// Its first process ended.
+    /// The main process exited.
     ///
-    /// @param code its exit code; 128 + n when signal n ended it
+    /// @param code the exit code; 128 + n if signal n killed it
     record Exited(int code) implements End {}
 
-    /// It could not be set up, or its program is not there.
-    ///
-    /// @param problem what was wrong
+    /// Setup failed, or the command was not found.
     record NotStarted(String problem) implements End {}
 
-    /// The machine went down under it.
+    /// The node went down while the container was running.
     record MachineDown() implements End {}
   }
 }

@@ -7,10 +7,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What a root folder needs beside `/usr` before programs run in it.
+/// Creates a minimal root file system, mainly `/etc`, in which the programs in `/usr` can run.
 public final class EtcSeed {
-  /// What programs of `/usr` look for: their libraries, who is who, and what the links of the
-  /// package manager lead through. Nothing secret.
+  /// Files copied from the local `/etc`, such as linker configuration and the user database. None
+  /// contains secrets.
   private static final List<String> COPIED =
       List.of(
           "bash.bashrc",
@@ -31,7 +31,7 @@ public final class EtcSeed {
           "services",
           "shells");
 
-  /// Units that the node's service manager knows; a package may add others. See `systemctl.sh`.
+  /// The units that the fake `systemctl` knows. A package may add more.
   private static final List<String> UNITS =
       List.of("containerd", "cron", "kubelet", "procps", "rsyslog", "ssh");
 
@@ -39,7 +39,7 @@ public final class EtcSeed {
 
   private EtcSeed() {}
 
-  /// Fills `root`, unless it has been filled before.
+  /// Populates `root`, unless it is already populated.
   public static void plant(Path root) throws IOException {
     Path etc = root.resolve("etc");
     if (Files.exists(etc)) {
@@ -82,7 +82,6 @@ public final class EtcSeed {
     }
   }
 
-  /// Names the host of `root`.
   static void nameHost(Path root, String name) throws IOException {
     Files.writeString(root.resolve("etc/hostname"), name + "\n");
     Files.writeString(root.resolve("etc/hosts"), "127.0.0.1 localhost\n127.0.1.1 " + name + "\n");
@@ -95,8 +94,8 @@ public final class EtcSeed {
     }
   }
 
-  /// The links that commands such as awk lead through; those of manual pages are many and lead
-  /// nowhere here.
+  /// Copies the links through which commands such as awk resolve. Skips the many links to man
+  /// pages.
   private static void copyAlternatives(Path to) throws IOException {
     Path alternatives = Path.of("/etc/alternatives");
     if (!Files.isDirectory(alternatives)) {
@@ -111,7 +110,7 @@ public final class EtcSeed {
     }
   }
 
-  /// Some distributions keep the settings of a JDK in /etc.
+  /// Some distributions keep the JDK's configuration in /etc.
   private static void copyJava(Path to) throws IOException {
     try (var found = Files.newDirectoryStream(Path.of("/etc"), "java*")) {
       for (Path folder : found) {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A node's host: a folder, and the machine that runs in it. A machine that goes down by itself, as
-/// by a reboot, is booted again with a new boot id.
+/// A node's host: a persistent directory and the [Machine] running in it. After a reboot or reset,
+/// it boots again with a new boot ID.
 public final class Host implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Host.class);
 
@@ -24,9 +24,8 @@ public final class Host implements AutoCloseable {
   private boolean on;
   private boolean staysDown;
 
-  /// @param users the user namespace that its machines live in
-  /// @param images the folder with the images that its containers are made of
-  /// @param listener is told when it goes down and of each boot after the first
+  /// @param images the directory of the image store
+  /// @param listener notified of each shutdown, and of each boot after the first
   public Host(
       UserNamespace users, NodeFolder folder, String name, Path images, BootListener listener) {
     this.users = users;
@@ -36,14 +35,13 @@ public final class Host implements AutoCloseable {
     this.listener = listener;
   }
 
-  /// The host's folder.
   public NodeFolder folder() {
     return folder;
   }
 
-  /// Boots it; returns its boot id when it is up.
+  /// Boots the host, waits until it is up and returns its boot ID.
   ///
-  /// @throws IOException when it does not come up
+  /// @throws IOException if the boot fails
   public synchronized String powerOn() throws IOException {
     on = true;
     String bootId = UUID.randomUUID().toString();
@@ -53,22 +51,22 @@ public final class Host implements AutoCloseable {
     return bootId;
   }
 
-  /// Its machine; empty while it is down.
+  /// The running machine; empty while the host is down.
   public synchronized Optional<Machine> machine() {
     return Optional.ofNullable(machine).filter(Machine::up);
   }
 
-  /// Completes when the machine that is up now is down; at once while none is.
+  /// Completes when the current boot ends, or immediately if the host is down.
   public CompletableFuture<Void> down() {
     return machine().map(Machine::down).orElse(CompletableFuture.completedFuture(null));
   }
 
-  /// Cuts its power for a moment; it boots again by itself.
+  /// Simulates a power cycle.
   public void reset() {
     machine().ifPresent(Machine::close);
   }
 
-  /// Cuts its power; it stays down.
+  /// Powers the host off permanently.
   @Override
   public void close() {
     Optional<Machine> running;
@@ -79,12 +77,12 @@ public final class Host implements AutoCloseable {
     running.ifPresent(Machine::close);
   }
 
-  /// From now on it does not come back from a reboot, until [#comeBack].
+  /// Keeps the host down after its next reboot, until [#comeBack] is called.
   public synchronized void stayDown() {
     staysDown = true;
   }
 
-  /// It comes back from reboots again, and now if it is down.
+  /// Undoes [#stayDown], and boots the host if it is down.
   public void comeBack() {
     Optional<Machine> gone;
     synchronized (this) {
@@ -94,7 +92,7 @@ public final class Host implements AutoCloseable {
     gone.ifPresent(this::bootAgain);
   }
 
-  /// From now on reboots are accepted and nothing follows; or, with false, they take place again.
+  /// Sets whether reboot commands succeed without rebooting the host.
   public void ignoreReboots(boolean ignores) throws IOException {
     if (ignores) {
       Files.createDirectories(folder.ignoresReboots().getParent());
@@ -132,14 +130,13 @@ public final class Host implements AutoCloseable {
     listener.booted(bootId);
   }
 
-  /// Is told when a host goes down by itself and when it has booted again.
+  /// Notified when a host goes down for a reboot or reset, and when it has booted again.
   public interface BootListener {
-    /// The host is down.
+    /// Called when the host is down.
     ///
-    /// @param shutDown whether it was told to, rather than lost its power
+    /// @param shutDown true after a clean shutdown, false after a power loss
     void wentDown(boolean shutDown);
 
-    /// The host is up again.
     void booted(String bootId);
   }
 }

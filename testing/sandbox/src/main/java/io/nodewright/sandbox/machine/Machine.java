@@ -16,16 +16,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// A node that runs: the namespaces of one boot. It is up from [#boot] until its process 1 ends,
-/// for whatever reason; then all its processes are gone and so are its mounts.
+/// One boot of a node: a set of Linux namespaces that lasts until its PID 1 exits. All the node's
+/// processes and mounts end with it.
 public final class Machine implements AutoCloseable {
   private static final int LOG_BYTES = 2000;
   private static final String BOOT_SCRIPT = "machine.sh";
 
-  /// What builds a container's root; the node shows it in `/run/sandbox/scripts`.
+  /// The script that sets up a container. Available on the node in `/run/sandbox/scripts`.
   static final String CONTAINER_SCRIPT = "container.sh";
 
-  /// Those two, and what stands in for the host's own commands.
+  /// All scripts copied to a node, including the fake `systemctl` and `service` commands.
   private static final List<String> SCRIPTS =
       List.of(BOOT_SCRIPT, CONTAINER_SCRIPT, "systemctl.sh", "service.sh");
 
@@ -39,9 +39,9 @@ public final class Machine implements AutoCloseable {
     this.init = init;
   }
 
-  /// Boots a node and returns when it is up.
+  /// Boots a node and waits until it is up.
   ///
-  /// @throws IOException when it does not come up; the text has its last words
+  /// @throws IOException if the boot fails; the message includes the end of the log
   static Machine boot(MachineSettings settings) throws IOException {
     NodeFolder folder = settings.folder();
     EtcSeed.plant(folder.host());
@@ -70,33 +70,32 @@ public final class Machine implements AutoCloseable {
     return new Machine(settings.users(), outer, init.get());
   }
 
-  /// Completes when it is down.
+  /// Completes when the node is down.
   CompletableFuture<Void> down() {
     return outer.onExit().thenApply(_ -> null);
   }
 
-  /// Whether it went down because it was told to, and not because its power was cut. Known once it
-  /// is down.
+  /// Whether the node shut down cleanly instead of losing power. Call only after it is down.
   boolean shutDown() {
     return outer.exitValue() == 0;
   }
 
-  /// Whether it is up: not once it has begun to go down, when its containers are being killed.
+  /// False from the start of a shutdown, before the containers are killed.
   boolean up() {
     return outer.isAlive() && !init.ending();
   }
 
-  /// The node's root, with all that is mounted there. Valid while the machine is up.
+  /// The node's root directory, including its mounts. Valid while the machine is up.
   public Path root() {
     return Path.of("/proc", Long.toString(init.pid()), "root");
   }
 
-  /// The number of its process 1, as this computer has it.
+  /// The PID of the node's init process, as seen from outside the node.
   long init() {
     return init.pid();
   }
 
-  /// The words before a command that runs on the node, in its root.
+  /// The `nsenter` prefix that runs a command in the node's namespaces.
   List<String> enter() {
     String namespaces = "/proc/" + init.pid() + "/ns/";
     List<String> words = new ArrayList<>(List.of(HostPrograms.path("nsenter")));
@@ -111,12 +110,12 @@ public final class Machine implements AutoCloseable {
     return words;
   }
 
-  /// What overlay mounts on this machine need beside their folders.
+  /// An extra option for overlay mounts, with a leading comma; may be empty.
   String overlayOption() {
     return users.overlayOption();
   }
 
-  /// Cuts its power.
+  /// Simulates a power loss.
   @Override
   public void close() {
     outer.destroyForcibly();
@@ -153,8 +152,8 @@ public final class Machine implements AutoCloseable {
     return command;
   }
 
-  /// Without a user namespace root inside is root outside, so what changes the kernel for all is
-  /// taken from it.
+  /// Drops the capabilities that affect the shared kernel. Needed without a user namespace, where
+  /// root on the node is the real root.
   private static List<String> harmless() {
     return List.of(
         HostPrograms.path("setpriv"),

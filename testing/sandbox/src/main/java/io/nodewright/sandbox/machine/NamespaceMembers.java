@@ -5,13 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// The processes of a machine that are in a mount namespace.
+/// Finds a node's processes in a given mount namespace.
 final class NamespaceMembers {
   private NamespaceMembers() {}
 
-  /// Those in the mount namespace called `name`, as in `mnt:[4026531840]`, and in the UTS namespace
-  /// of process `init`. The kernel gives the number of a mount namespace that is gone to the next
-  /// one, perhaps of another sandbox; that of a machine that is up is its own.
+  /// Returns the processes that are in the mount namespace `name`, such as `mnt:[4026531840]`, and
+  /// in the UTS namespace of process `init`. The UTS check excludes other nodes and sandboxes,
+  /// because the kernel reuses mount namespace numbers.
   static Stream<ProcessHandle> of(String name, long init) {
     String machine = namespace(init, "uts");
     return machine.isEmpty()
@@ -23,7 +23,7 @@ final class NamespaceMembers {
                         && namespace(process.pid(), "uts").equals(machine));
   }
 
-  /// Empty when the process has ended, or is somebody else's.
+  /// Empty if the process has exited or belongs to another user.
   private static String namespace(long pid, String kind) {
     try {
       return Files.readSymbolicLink(Path.of("/proc", Long.toString(pid), "ns", kind)).toString();

@@ -3,19 +3,18 @@ package io.nodewright.sandbox.machine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A node's folder on this computer.
+/// The layout of a node's directory on the local machine.
 ///
-/// @param path the folder; `host` in it is the node's root, `usr/upper` what the node changed in
-///   `/usr`
+/// @param path contains the node's root in `host`, and its changes to `/usr` in `usr/upper`
 public record NodeFolder(Path path) {
 
-  /// The node's root as it lies on this computer, without what is mounted there while it runs.
+  /// The node's root directory, without the mounts that exist while it runs.
   public Path host() {
     return path.resolve("host");
   }
 
-  /// The file that the node shows as `name`, an absolute path: its own, or for what it did not
-  /// change in `/usr` this computer's. The node need not run.
+  /// Maps an absolute path on the node to a local file. A file in `/usr` that the node has not
+  /// changed maps to the local `/usr`. Works while the node is down.
   public Path file(String name) {
     Path relative = Path.of("/").relativize(Path.of(name).normalize());
     if (!relative.startsWith("usr")) {
@@ -25,37 +24,37 @@ public record NodeFolder(Path path) {
     return Files.exists(changed) ? changed : Path.of(name);
   }
 
-  /// Where the node keeps what belongs to the pod with this uid.
+  /// A pod's directory, as a path on the local machine.
   public Path pod(String uid) {
     return host().resolve(podInNode(uid).substring(1));
   }
 
-  /// The same folder as the node sees it.
+  /// A pod's directory, as a path on the node.
   public static String podInNode(String uid) {
     return "/var/lib/kubelet/pods/" + uid;
   }
 
-  /// What the service manager was told, one call a line; not there before the first.
+  /// The log of `systemctl` calls, one per line. Created by the first call.
   public Path systemctlLog() {
     return host().resolve("var/log/systemctl.log");
   }
 
-  /// The calls of `service`, one a line; not there before the first.
+  /// The log of `service` calls, one per line. Created by the first call.
   public Path serviceLog() {
     return host().resolve("var/log/service.log");
   }
 
-  /// While this file is there, the node accepts reboots and does nothing.
+  /// While this file exists, reboot commands succeed without rebooting the node.
   Path ignoresReboots() {
     return host().resolve("var/lib/sandbox/ignores-reboots");
   }
 
-  /// The scripts that this computer runs on the node.
+  /// The directory for the node's boot and container scripts.
   Path scripts() {
     return path.resolve("scripts");
   }
 
-  /// The file with the id of the node's present boot.
+  /// The file with the current boot ID.
   Path bootId() {
     return path.resolve("boot-id");
   }

@@ -1,23 +1,21 @@
 package io.nodewright.sandbox.machine;
 
-/// One mount of a container.
+/// A bind mount of a container.
 ///
-/// @param kind what is shown
-/// @param source where it lies on the node
-/// @param target where the container sees it
-/// @param readOnly whether the container may only read it
+/// @param source the path on the node
+/// @param target the path in the container
 public record PlannedMount(Kind kind, String source, String target, boolean readOnly) {
-  /// What is shown.
+  /// The required type of the source, like the type of a `hostPath` volume.
   public enum Kind {
-    /// A folder that must be there.
+    /// An existing directory.
     FOLDER("dir"),
-    /// A folder that is made when it is not there.
+    /// A directory, created if it is missing.
     FOLDER_OR_NEW("dir+"),
-    /// A file that must be there.
+    /// An existing file.
     FILE("file"),
-    /// A file that is made when it is not there.
+    /// A file, created if it is missing.
     FILE_OR_NEW("file+"),
-    /// Whatever is there.
+    /// An existing path of any type.
     ANY("any");
 
     private final String word;
@@ -27,7 +25,7 @@ public record PlannedMount(Kind kind, String source, String target, boolean read
     }
   }
 
-  /// The mount's kind as the script has it.
+  /// The KIND argument of `container.sh`.
   String word() {
     return readOnly ? kind.word + "-ro" : kind.word;
   }

@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Words why this computer does not let a user make namespaces.
+/// Explains why this machine does not allow unprivileged user namespaces.
 final class Refusal {
-  /// What commonly forbids user namespaces: a setting, the value that allows, and how to change it.
+  /// The sysctls that commonly block user namespaces, each with a value that allows them.
   private static final List<Setting> SETTINGS =
       List.of(
           new Setting("kernel/unprivileged_userns_clone", "1"),
@@ -16,7 +16,7 @@ final class Refusal {
 
   private Refusal() {}
 
-  /// The error for a user who may not, from what `unshare` said.
+  /// Builds the error message from the output of `unshare`, with the commands that fix the problem.
   static String text(String problem) {
     StringBuilder text =
         new StringBuilder("sandbox nodes need root or unprivileged user namespaces: " + problem);

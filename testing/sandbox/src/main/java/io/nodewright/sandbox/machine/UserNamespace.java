@@ -13,12 +13,11 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The user namespace that all machines of a sandbox live in, so that root there is nobody special
-/// here: it cannot load modules, set the clock, make devices or remount this computer's file
-/// systems.
+/// The user namespace shared by a sandbox's nodes. It prevents root on a node from loading modules,
+/// setting the clock, creating devices or remounting the local file systems.
 ///
-/// With root rights every user id is mapped to itself; without, root inside is the user outside and
-/// there is no one else. Where root cannot make one, the machines do without.
+/// If the sandbox runs as root, every user ID maps to itself. Otherwise only root is mapped, to the
+/// current user. If root cannot create a user namespace, the nodes run without one.
 public final class UserNamespace implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(UserNamespace.class);
   private static final String ALL_IDS = "0 0 4294967295";
@@ -32,10 +31,10 @@ public final class UserNamespace implements AutoCloseable {
     this.own = own;
   }
 
-  /// Makes one.
+  /// Creates the namespace.
   ///
-  /// @throws IllegalStateException when this computer allows neither namespaces nor root; the text
-  ///   says what to do
+  /// @throws IllegalStateException if the user is not root and may not create user namespaces; the
+  ///   message says how to enable them
   public static UserNamespace create() throws IOException {
     boolean root = isRoot();
     Process holder = hold(List.of(HostPrograms.path("unshare"), "--user", "--"));
@@ -51,7 +50,7 @@ public final class UserNamespace implements AutoCloseable {
     return new UserNamespace(hold(List.of()), false);
   }
 
-  /// The words before a command that runs as this namespace's root.
+  /// The command prefix that runs a command as root in this namespace.
   public List<String> enter() {
     return own
         ? List.of(
@@ -62,12 +61,12 @@ public final class UserNamespace implements AutoCloseable {
         : List.of();
   }
 
-  /// What overlay mounts need beside their folders.
+  /// An extra option for overlay mounts, with a leading comma; may be empty.
   String overlayOption() {
     return own ? ",userxattr" : "";
   }
 
-  /// Whether root inside is not root of this computer.
+  /// False if the nodes run as the real root, without a user namespace.
   boolean own() {
     return own;
   }
@@ -83,7 +82,7 @@ public final class UserNamespace implements AutoCloseable {
     return LinkedProcesses.start(new ProcessBuilder(command).redirectErrorStream(true));
   }
 
-  /// Whether `holder` has come into a namespace of its own; not so when it has ended.
+  /// Waits until `holder` is in a new user namespace. Returns false if it exited instead.
   private static boolean joins(Process holder) {
     String ours = namespace(ProcessHandle.current().pid(), "");
     Await.until(

@@ -1,7 +1,6 @@
-/// A node's host without a container engine: a folder that becomes the root of a set of Linux
-/// namespaces, with its own processes, mounts, host name and network. Only util-linux and bash are
-/// needed, and either root or the right to make user namespaces. Containers are further mount
-/// namespaces inside.
+/// Runs a node's host without a container engine: a directory becomes the root of a set of mount,
+/// PID, IPC, UTS and network namespaces. Containers are nested mount namespaces. Requires
+/// util-linux, bash, and either root or unprivileged user namespaces.
 @NullMarked
 package io.nodewright.sandbox.machine;
 

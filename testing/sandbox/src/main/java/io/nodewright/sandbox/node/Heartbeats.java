@@ -16,7 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/// Registers nodes and keeps them alive for the cluster.
+/// Registers nodes and renews their leases.
 public final class Heartbeats implements AutoCloseable {
   private static final int REGISTERING_AT_ONCE = 32;
   private static final int NOT_FOUND = 404;
@@ -37,7 +37,7 @@ public final class Heartbeats implements AutoCloseable {
     this.period = period;
   }
 
-  /// Registers `identities` and begins to renew their leases. Returns when all are registered.
+  /// Registers the nodes and starts renewing their leases. Returns when all are registered.
   public void add(List<NodeIdentity> identities) {
     Semaphore places = new Semaphore(REGISTERING_AT_ONCE);
     List<CompletableFuture<Void>> registered = new ArrayList<>();
@@ -60,13 +60,13 @@ public final class Heartbeats implements AutoCloseable {
     registered.forEach(CompletableFuture::join);
   }
 
-  /// A node was told to shut down: its kubelet says so, and then nothing.
+  /// Reports a graceful node shutdown: stops the heartbeats and marks the node not ready.
   public void shutDown(NodeIdentity identity) {
     silence(identity.name());
     registrar.sayNotReady(identity, "node is shutting down");
   }
 
-  /// A node has booted anew: its kubelet is not ready at first, as every kubelet, and then it is.
+  /// Reports a reboot like a real kubelet: first not ready, then ready with the new boot ID.
   public void rebooted(NodeIdentity identity) {
     registrar.sayNotReady(identity, "container runtime status check may not have completed yet");
     boolean told = registrar.patchStatus(identity).taken();
@@ -76,7 +76,7 @@ public final class Heartbeats implements AutoCloseable {
     }
   }
 
-  /// Lets the node called `name` fall silent, as a node without power does.
+  /// Stops a node's heartbeats without updating its status, as after a power loss.
   public void silence(String name) {
     NodeHealth health = nodes.remove(name);
     if (health != null) {
@@ -84,7 +84,6 @@ public final class Heartbeats implements AutoCloseable {
     }
   }
 
-  /// Ends all heartbeats.
   @Override
   public void close() {
     clock.shutdownNow();
@@ -111,7 +110,7 @@ public final class Heartbeats implements AutoCloseable {
       silence(name); // the node was deleted, and its lease with it
     } else if (answer.taken()) {
       boolean doubted = health.doubted(period.multipliedBy(3).dividedBy(2));
-      if (doubted && health.equals(nodes.get(name))) { // not that of a boot before
+      if (doubted && health.equals(nodes.get(name))) { // skip if the node has rebooted in the meantime
         registrar.patchStatus(health.identity);
       }
     }
@@ -128,15 +127,15 @@ public final class Heartbeats implements AutoCloseable {
       this.beats = beats;
     }
 
-    /// The cluster has not been told all: it is, with the next renewals.
+    /// Makes the next renewals resend the node's status, after a failed status update.
     private synchronized NodeHealth doubt() {
       doubtedUntil = Instant.now().plus(CONTROLLERS_LATE);
       return this;
     }
 
-    /// Notes a renewal, and says whether the cluster may have given the node up: after an outage,
-    /// or when this computer slept. Not only at once: the node controller's own watch of the leases
-    /// comes back up to a minute later, and until then it counts on from before the outage.
+    /// Records a renewal, and returns whether the node may have been marked not ready because
+    /// renewals were more than `bound` apart, as in an outage or system sleep. Stays true for a
+    /// while, because the node controller's lease watch can take a minute to recover.
     private synchronized boolean doubted(Duration bound) {
       Instant now = Instant.now();
       if (Duration.between(last, now).compareTo(bound) > 0) {

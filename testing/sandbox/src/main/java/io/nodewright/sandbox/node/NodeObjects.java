@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The API objects that stand for a node.
+/// Builds the Node and Lease objects of a sandbox node.
 final class NodeObjects {
   static final String LEASE_NAMESPACE = "kube-node-lease";
   private static final int LEASE_SECONDS = 40;
 
   private NodeObjects() {}
 
-  /// The Node, ready.
+  /// A Node with a ready status.
   static Node node(NodeIdentity identity, KubeletInfo kubelet, String architecture, Instant now) {
     Map<String, String> labels = new TreeMap<>();
     labels.put("kubernetes.io/hostname", identity.name());
@@ -43,7 +43,7 @@ final class NodeObjects {
         .build();
   }
 
-  /// A Node's status, ready.
+  /// The status of a ready Node.
   static NodeStatus status(
       NodeIdentity identity, KubeletInfo kubelet, String architecture, Instant now) {
     Map<String, Quantity> capacity =
@@ -77,7 +77,7 @@ final class NodeObjects {
         .build();
   }
 
-  /// The conditions of a node that lacks nothing.
+  /// The conditions of a healthy node.
   static List<NodeCondition> conditions(Instant now) {
     return List.of(
         condition("MemoryPressure", "False", "KubeletHasSufficientMemory", now),
@@ -86,7 +86,7 @@ final class NodeObjects {
         condition("Ready", "True", "KubeletReady", now));
   }
 
-  /// The lease of `node`, renewed at `now`; it goes with its node.
+  /// The node's Lease, renewed at `now`. It is owned by the Node and garbage-collected with it.
   static Lease lease(Node node, Instant now) {
     ZonedDateTime time = ZonedDateTime.ofInstant(now, ZoneOffset.UTC);
     return new LeaseBuilder()

@@ -30,7 +30,7 @@ final class NodeRegistrar {
         };
   }
 
-  /// Makes the node, or brings one that a sandbox before this one made up to date.
+  /// Creates the Node and its Lease, or updates those left by an earlier run of the sandbox.
   void register(NodeIdentity identity) {
     Node node = NodeObjects.node(identity, kubelet, architecture, Instant.now());
     Node made;
@@ -54,9 +54,7 @@ final class NodeRegistrar {
     }
   }
 
-  /// Says that the node called `name` is alive.
-  ///
-  /// @return how the API server answered
+  /// Renews the node's Lease.
   ApiRequests.Answer renew(String name) {
     String now = Instant.now().truncatedTo(ChronoUnit.MICROS).toString();
     return requests.patch(
@@ -66,15 +64,12 @@ final class NodeRegistrar {
         Map.of("spec", Map.of("renewTime", now)));
   }
 
-  /// Says that the node is ready, whatever others concluded meanwhile, and all else of its status,
-  /// its boot id included.
-  ///
-  /// @return how the API server answered
+  /// Writes the node's full status, including its boot ID and `Ready=True`.
   ApiRequests.Answer patchStatus(NodeIdentity identity) {
     return patch(identity, NodeObjects.status(identity, kubelet, architecture, Instant.now()));
   }
 
-  /// Writes a condition of the node's, as a kubelet does that is not well.
+  /// Sets the node's `Ready` condition to false.
   void sayNotReady(NodeIdentity identity, String message) {
     String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
     Map<String, String> notReady =

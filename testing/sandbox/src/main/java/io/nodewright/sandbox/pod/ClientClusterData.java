@@ -12,11 +12,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The ConfigMaps and Secrets of a real cluster, read when they are asked for.
+/// Reads ConfigMaps, Secrets and tokens from the API server, without caching.
 public final class ClientClusterData implements ClusterData {
   private final KubernetesClient client;
 
-  /// Reads through `client`.
   public ClientClusterData(KubernetesClient client) {
     this.client = client;
   }

@@ -3,14 +3,14 @@ package io.nodewright.sandbox.pod;
 import java.util.Map;
 import java.util.Optional;
 
-/// The ConfigMaps and Secrets that pods take values from.
+/// The ConfigMaps, Secrets and ServiceAccount tokens that pods refer to.
 public interface ClusterData {
-  /// The data of a ConfigMap; empty when there is no such object.
+  /// The data of a ConfigMap; empty if it does not exist.
   Optional<Map<String, byte[]>> configMap(String namespace, String name);
 
-  /// The data of a Secret; empty when there is no such object.
+  /// The data of a Secret; empty if it does not exist.
   Optional<Map<String, byte[]>> secret(String namespace, String name);
 
-  /// A fresh token of a service account; empty when there is no such account.
+  /// A new token for a ServiceAccount; empty if none can be issued, such as for a missing account.
   Optional<byte[]> serviceAccountToken(String namespace, String account);
 }

@@ -1,8 +1,9 @@
 package io.nodewright.sandbox.pod;
 
-/// Something that a Pod refers to is not there; it may still come.
+/// Thrown if a pod refers to something that does not exist, such as a ConfigMap. The kubelet
+/// retries.
 final class ConfigurationMissing extends Exception {
-  /// @param message what is missing, as a kubelet says it
+  /// @param message what is missing, in the kubelet's wording
   ConfigurationMissing(String message) {
     super(message);
   }

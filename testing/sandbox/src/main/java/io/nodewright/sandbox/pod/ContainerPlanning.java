@@ -13,22 +13,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// Works out how a container of a pod is run.
+/// Combines a container's spec with its image's defaults into a [ContainerPlan].
 ///
-/// @param values its pod
-/// @param image its image
-/// @param container the container as the pod has it
-/// @param environment its variables as the pod has them, resolved
+/// @param environment the resolved variables from the container's spec
 record ContainerPlanning(
     NodeValues values, Image image, Container container, Map<String, String> environment) {
 
-  /// The plan.
+  /// Builds the plan.
   ///
-  /// @param own the container's folder as its node sees it
-  /// @param ownHere the same folder as this computer sees it
-  /// @param volumes the mounts of its volumes
-  /// @param log gets its output
-  /// @throws IOException when neither pod nor image says what to run
+  /// @param own the container's directory, as a path on the node
+  /// @param ownHere the same directory, as a path on the local machine
+  /// @throws IOException if neither the pod nor the image specifies a command
   ContainerPlan plan(String own, Path ownHere, List<PlannedMount> volumes, Path log)
       throws IOException {
     return new ContainerPlan(

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Resolves the environment of containers. Later entries win over earlier ones, `env` over
-/// `envFrom`, and `$(NAME)` in a value stands for an entry before it.
+/// Resolves a container's environment variables. Later entries override earlier ones, `env`
+/// overrides `envFrom`, and `$(NAME)` in a value expands to an earlier entry.
 final class Environment {
   private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^)]+)\\)");
 
@@ -28,9 +28,9 @@ final class Environment {
     this.cluster = cluster;
   }
 
-  /// The variables of `container`.
+  /// Returns the variables of `container`.
   ///
-  /// @throws ConfigurationMissing when a value's source is not there and not optional
+  /// @throws ConfigurationMissing if a required ConfigMap, Secret or key does not exist
   Map<String, String> of(Container container) throws ConfigurationMissing {
     Map<String, String> environment = new LinkedHashMap<>();
     for (EnvFromSource source : container.getEnvFrom()) {
@@ -43,7 +43,7 @@ final class Environment {
     return environment;
   }
 
-  /// `text` with its `$(NAME)` replaced; those that name nothing stay, and `$$` is a `$`.
+  /// Expands `$(NAME)` in `text`. Unknown names are left unchanged, and `$$` becomes `$`.
   static String expand(String text, Map<String, String> environment) {
     Matcher matcher = REFERENCE.matcher(text);
     StringBuilder expanded = new StringBuilder();

@@ -8,17 +8,17 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A folder of files that change all at once, as kubelets lay out ConfigMaps: the files are in a
-/// folder of their own, `..data` is a link to it, and each name is a link through `..data`.
+/// A volume whose files are updated atomically, in the kubelet's layout: `..data` links to a hidden
+/// directory with the files, and each name links through `..data`.
 ///
-/// @param files the content by path below the folder
-/// @param mode the files' permission bits
+/// @param files the content by relative path
+/// @param mode the permission bits of the files
 record LinkedFolder(Map<String, byte[]> files, int mode) {
   LinkedFolder {
     files = new TreeMap<>(files);
   }
 
-  /// Writes it to `folder`, which is made when it is not there.
+  /// Writes the files to `folder`, creating it if necessary.
   void write(Path folder) throws IOException {
     Files.createDirectories(folder);
     Path real = Files.createTempDirectory(folder, "..");

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// A container that runs as local processes, as the kubelet sees it.
+/// Adapts a [ContainerProcess] to the kubelet's [RunningContainer].
 final class LocalContainer implements RunningContainer {
   private static final int ID_BYTES = 32;
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A pod on its node: its volumes are laid out, its containers can be started.
+/// A pod whose volumes are set up on its node. Starts its containers as local processes.
 final class LocalPod implements PodHome {
   private static final Logger LOG = LoggerFactory.getLogger(LocalPod.class);
 
@@ -45,9 +45,9 @@ final class LocalPod implements PodHome {
     this.folders = folders;
   }
 
-  /// Lays out the pod's volumes.
+  /// Sets up the pod's volumes.
   ///
-  /// @throws ConfigurationMissing when a volume's source is not there
+  /// @throws ConfigurationMissing if a volume's source does not exist
   static LocalPod open(
       NodeValues values,
       NodeFolder node,
@@ -86,7 +86,7 @@ final class LocalPod implements PodHome {
     try {
       FolderRemoval.of(folders.here());
     } catch (IOException e) {
-      // A container that mounted something below its own folder may hold it; it goes with the node.
+      // A mount made by a container can keep the directory busy. It is deleted later with the node.
       LOG.atDebug().log("failed to remove the pod directory: {}", e.getMessage());
     }
   }

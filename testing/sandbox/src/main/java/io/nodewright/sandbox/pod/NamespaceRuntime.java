@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Runs the containers of one node as processes of its machine.
+/// Runs one node's containers as processes in its Linux namespaces.
 public final class NamespaceRuntime implements ContainerRuntime {
   private final Host host;
   private final ImageStore images;
@@ -19,11 +19,8 @@ public final class NamespaceRuntime implements ContainerRuntime {
   private final Path logs;
   private final String address;
 
-  /// @param host the node's host
-  /// @param images what containers can be made of
-  /// @param cluster what pods take values from
-  /// @param logs the folder that gets a folder of logs for each pod
-  /// @param address the node's address
+  /// @param logs the parent of each pod's log directory
+  /// @param address the node's IP address
   public NamespaceRuntime(
       Host host, ImageStore images, ClusterData cluster, Path logs, String address) {
     this.host = host;

@@ -11,14 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The values of a Pod that its containers may refer to.
+/// Resolves downward API references for a pod.
 ///
-/// @param pod the pod
-/// @param address its node's address
+/// @param address the node's IP address
 record NodeValues(Pod pod, String address) {
   private static final Pattern KEYED = Pattern.compile("metadata\\.(labels|annotations)\\['(.+)']");
 
-  /// The value at `path`, as in `metadata.name`; empty when there is no such path.
+  /// The value of a `fieldRef` path, such as `metadata.name`; empty if the path is not supported.
   Optional<String> field(String path) {
     var metadata = pod.getMetadata();
     Matcher keyed = KEYED.matcher(path);
@@ -42,8 +41,8 @@ record NodeValues(Pod pod, String address) {
         });
   }
 
-  /// A limit or request of `container`, as in `limits.cpu`, in units of `divisor`, rounded up; 0
-  /// when it is not set.
+  /// The value of a `resourceFieldRef`, such as `limits.cpu`, in units of `divisor` and rounded up;
+  /// 0 if it is not set.
   static String resource(Container container, String name, @Nullable Quantity divisor) {
     String[] parts = name.split("\\.", 2);
     var resources = container.getResources();

@@ -4,14 +4,13 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.sandbox.machine.NodeFolder;
 import java.nio.file.Path;
 
-/// Where the files of one pod lie.
+/// The directories of one pod.
 ///
-/// @param here its folder on its node, as this computer sees it
-/// @param inNode the same folder as the node sees it
-/// @param logs its containers' logs, on this computer only
+/// @param here the pod's directory, as a path on the local machine
+/// @param inNode the same directory, as a path on the node
+/// @param logs the local directory for container logs
 record PodFolders(Path here, String inNode, Path logs) {
 
-  /// The folders of `pod`, with its logs below `logs`.
   static PodFolders of(Pod pod, NodeFolder node, Path logs) {
     String uid = pod.getMetadata().getUid();
     return new PodFolders(node.pod(uid), NodeFolder.podInNode(uid), logsOf(pod, logs));
@@ -32,17 +31,17 @@ record PodFolders(Path here, String inNode, Path logs) {
     return container + "/" + attempt + ".log";
   }
 
-  /// The folder of the container `name` in its run number `attempt`.
+  /// The directory for one run of a container, as a path on the local machine.
   Path container(String name, int attempt) {
     return here.resolve(containerPath(name, attempt));
   }
 
-  /// The same folder as the node sees it.
+  /// The directory for one run of a container, as a path on the node.
   String containerInNode(String name, int attempt) {
     return inNode + "/" + containerPath(name, attempt);
   }
 
-  /// The log of the container `name` in its run number `attempt`.
+  /// The log file of one run of a container.
   Path log(String name, int attempt) {
     return logs.resolve(logPath(name, attempt));
   }

@@ -10,21 +10,20 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/// What a container says at its end.
+/// Reads a container's termination message according to its `terminationMessagePolicy`.
 ///
-/// @param container the container as its pod has it
-/// @param file its termination log on this computer
-/// @param log its output on this computer
+/// @param file the local path of the termination log
+/// @param log the local path of the container's output
 record TerminationMessage(Container container, Path file, Path log) {
-  /// A kubelet keeps so much of the file.
+  /// The kubelet's limit for the termination log, in bytes.
   private static final int LONGEST = 4096;
 
-  /// And so much of the output, where the pod asks for it.
+  /// The kubelet's limit for `FallbackToLogsOnError`, in bytes.
   private static final int LONGEST_OF_LOG = 2048;
 
   private static final int LINES_OF_LOG = 80;
 
-  /// The message of a container that ended with `code`; may be empty.
+  /// The message of a container that exited with `code`; may be empty.
   String read(int code) {
     String text = head();
     boolean fromLog =

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What is in those volumes of a pod whose files the cluster has.
+/// Resolves the files of ConfigMap, Secret, downward API and projected volumes.
 final class VolumeContent {
   private static final int MODE = 0644;
 
@@ -24,10 +24,10 @@ final class VolumeContent {
     this.cluster = cluster;
   }
 
-  /// The files of `volume`.
+  /// Returns the files of `volume`.
   ///
-  /// @throws ConfigurationMissing when their source is not there and not optional, or of an unknown
-  ///   kind
+  /// @throws ConfigurationMissing if a required source does not exist, or the volume type is not
+  ///   supported
   LinkedFolder of(Volume volume) throws ConfigurationMissing {
     if (volume.getConfigMap() != null) {
       var source = volume.getConfigMap();

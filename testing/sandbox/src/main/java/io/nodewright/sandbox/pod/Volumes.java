@@ -21,11 +21,11 @@ final class Volumes {
 
   private Volumes() {}
 
-  /// Lays out the volumes of `pod`.
+  /// Sets up the volumes of `pod`.
   ///
-  /// @param here the pod's folder as this computer sees it
-  /// @param inNode the same folder as its node sees it
-  /// @throws ConfigurationMissing when a volume's source is not there and not optional
+  /// @param here the pod's directory, as a path on the local machine
+  /// @param inNode the same directory, as a path on the node
+  /// @throws ConfigurationMissing if a required volume source does not exist
   static Volumes layOut(Pod pod, Path here, String inNode, VolumeContent content)
       throws ConfigurationMissing, IOException {
     Volumes volumes = new Volumes();
@@ -37,10 +37,10 @@ final class Volumes {
     return volumes;
   }
 
-  /// The mounts of `container`, in its order.
+  /// The mounts of `container`, in spec order.
   ///
-  /// @param environment what `$(NAME)` in a `subPathExpr` stands for
-  /// @throws ConfigurationMissing when a mount names no volume of the pod
+  /// @param environment used to expand `subPathExpr`
+  /// @throws ConfigurationMissing if a mount names a volume that the pod does not have
   List<PlannedMount> mountsOf(Container container, Map<String, String> environment)
       throws ConfigurationMissing {
     List<PlannedMount> mounts = new ArrayList<>();
@@ -64,7 +64,7 @@ final class Volumes {
     if (subPath.isEmpty()) {
       return new PlannedMount(volume.kind(), volume.source(), mount.getMountPath(), readOnly);
     }
-    // What is asked for below a folder is made as a folder, unless it is there as a file.
+    // In a writable volume, a missing subPath is created as a directory.
     Kind kind = volume.readOnly() ? Kind.ANY : Kind.FOLDER_OR_NEW;
     return new PlannedMount(kind, volume.source() + "/" + subPath, mount.getMountPath(), readOnly);
   }
@@ -75,7 +75,7 @@ final class Volumes {
       String type = Objects.requireNonNullElse(volume.getHostPath().getType(), "");
       return new PlannedMount(hostKind(type), volume.getHostPath().getPath(), "", false);
     }
-    if (volume.getEmptyDir() != null) { // also one that asks for memory: its containers share it
+    if (volume.getEmptyDir() != null) { // on disk, even with medium: Memory
       Files.createDirectories(here);
       Files.setAttribute(here, "unix:mode", 0777);
       return new PlannedMount(Kind.FOLDER, inNode, "", false);

@@ -1,6 +1,6 @@
-/// Makes local processes of a Pod's containers. It resolves their environment, lays out their
-/// volumes as a kubelet does and hands a plan to the node's machine. Nothing of a Pod is rewritten:
-/// its containers see the paths, mounts and arguments that its author wrote.
+/// Runs a pod's containers as local processes. Resolves their environment, sets up their volumes
+/// like a kubelet, and starts them in the node's namespaces. The pod spec is not rewritten:
+/// containers see the paths, mounts and arguments that it specifies.
 @NullMarked
 package io.nodewright.sandbox.pod;
 

@@ -7,22 +7,23 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// Waits for something that can only be asked for.
+/// Waits for a condition by polling.
 public final class Await {
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final Duration STEP = Duration.ofMillis(20);
 
   private Await() {}
 
-  /// Asks `holds` again and again until it says yes.
+  /// Polls `holds` until it returns true.
   ///
-  /// @param what the condition in words, for the error
-  /// @throws IllegalStateException when it does not hold within `bound`
+  /// @param what describes the condition in the error message
+  /// @throws IllegalStateException if it is not true within `bound`
   public static void until(String what, Duration bound, BooleanSupplier holds) {
     until(what, bound, PAUSE, holds);
   }
 
-  /// The same, backing off up to `interval`, for conditions that are expensive to check.
+  /// Polls `holds` with a delay that grows up to `interval`, for conditions that are expensive to
+  /// check.
   public static void until(String what, Duration bound, Duration interval, BooleanSupplier holds) {
     Instant end = Instant.now().plus(bound);
     for (int attempt = 1; !holds.getAsBoolean(); attempt++) {

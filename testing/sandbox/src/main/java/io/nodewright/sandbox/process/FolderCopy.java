@@ -10,11 +10,11 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/// Copies files and folders with their links and permissions.
+/// Copies files and directories, preserving links and file permissions.
 public final class FolderCopy {
   private FolderCopy() {}
 
-  /// Copies `from`, a file, link or folder, to `to`. What this user may not read is left out.
+  /// Recursively copies `from` to `to`. Skips files that the user may not read.
   public static void of(Path from, Path to) throws IOException {
     Files.walkFileTree(
         from,
@@ -40,7 +40,7 @@ public final class FolderCopy {
                   StandardCopyOption.COPY_ATTRIBUTES,
                   StandardCopyOption.REPLACE_EXISTING);
             } catch (AccessDeniedException _) {
-              // Left out, as said.
+              // Skip unreadable files.
             }
             return FileVisitResult.CONTINUE;
           }

@@ -9,12 +9,12 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/// Removes folders whose owner took care that nobody looks in, as overlay mounts do.
+/// Deletes directory trees, including directories without read permission, such as overlayfs work
+/// directories.
 public final class FolderRemoval {
   private FolderRemoval() {}
 
-  /// Removes `folder` and all below it; links are removed, not followed. Nothing happens when it is
-  /// not there.
+  /// Recursively deletes `folder`, without following links. Does nothing if it does not exist.
   public static void of(Path folder) throws IOException {
     if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
       return;
@@ -36,7 +36,7 @@ public final class FolderRemoval {
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException problem)
               throws IOException {
-            // A folder that could not be opened: with its permissions changed it can.
+            // The directory could not be opened. Retry after fixing its permissions.
             of(file);
             return FileVisitResult.CONTINUE;
           }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The programs of this computer that the sandbox itself uses, found by name.
+/// Locates the system programs that the sandbox runs, such as `unshare`.
 public final class HostPrograms {
   private static final List<String> FOLDERS =
       List.of("/usr/bin", "/usr/sbin", "/bin", "/sbin", "/usr/local/bin", "/usr/local/sbin");
@@ -17,9 +17,9 @@ public final class HostPrograms {
 
   private HostPrograms() {}
 
-  /// The absolute path of program `name`.
+  /// Returns the absolute path of the program.
   ///
-  /// @throws IllegalStateException when it is not installed; the text says which package has it
+  /// @throws IllegalStateException if it is not installed; the message names the package to install
   public static String path(String name) {
     return find(name)
         .orElseThrow(
@@ -29,7 +29,7 @@ public final class HostPrograms {
                         .formatted(name, PACKAGE_OF.getOrDefault(name, "util-linux"))));
   }
 
-  /// Where program `name` is, if it is installed.
+  /// The absolute path of the program, if it is installed.
   public static Optional<String> find(String name) {
     return Stream.concat(FOLDERS.stream(), Stream.of("/usr/local/go/bin"))
         .map(folder -> Path.of(folder, name))
@@ -38,7 +38,7 @@ public final class HostPrograms {
         .map(Path::toString);
   }
 
-  /// The words before a command that tie its life to its parent's.
+  /// The command prefix that makes the kernel kill a process when its parent exits.
   static List<String> setpriv() {
     return List.of(path("setpriv"), "--pdeathsig", "KILL", "--");
   }

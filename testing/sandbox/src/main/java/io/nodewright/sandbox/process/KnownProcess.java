@@ -8,11 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// One process of this computer, for good: the kernel gives a pid again, but not with the same
-/// start time.
+/// Identifies a process by its PID and start time, because the kernel reuses PIDs.
 ///
-/// @param pid its process id
-/// @param startTicks when it started, in clock ticks since the computer's start
+/// @param startTicks the start time, in clock ticks since boot
 public record KnownProcess(long pid, long startTicks) {
   private static final int START_TIME_FIELD = 19;
   private static final int FLAGS_FIELD = 6;
@@ -20,7 +18,7 @@ public record KnownProcess(long pid, long startTicks) {
   /// The kernel's `PF_EXITING`.
   private static final long EXITING = 4;
 
-  /// The process that runs now under `pid`; empty when there is none, or only its zombie.
+  /// The process that currently has `pid`; empty if there is none or it is a zombie.
   public static Optional<KnownProcess> running(long pid) {
     try {
       List<String> fields = fields(pid);
@@ -32,7 +30,7 @@ public record KnownProcess(long pid, long startTicks) {
     }
   }
 
-  /// Reads what [#write] wrote; empty when there is no such file or it was cut off.
+  /// Reads a file written by [#write]; empty if it is missing or truncated.
   public static Optional<KnownProcess> read(Path file) throws IOException {
     try {
       List<String> words = List.of(Files.readString(file).strip().split(" ", -1));
@@ -45,19 +43,19 @@ public record KnownProcess(long pid, long startTicks) {
     }
   }
 
-  /// Writes pid and start time, so that a later JVM can recognise this process.
+  /// Writes the PID and start time, so that a later JVM can identify this process.
   public void write(Path file) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
     Files.writeString(file, "%d %d\n".formatted(pid, startTicks));
   }
 
-  /// Whether this very process still runs.
+  /// Whether this process is still running. False if another process has reused its PID.
   public boolean alive() {
     return running(pid).filter(this::equals).isPresent();
   }
 
-  /// Whether it has begun to end, or is gone. A process has begun when nothing can stop it any
-  /// more; the first of a PID namespace then still waits for all others there.
+  /// Whether the process has exited or is exiting. The init process of a PID namespace stays in the
+  /// exiting state until all other processes in it are gone.
   public boolean ending() {
     try {
       List<String> fields = fields(pid);
@@ -69,10 +67,10 @@ public record KnownProcess(long pid, long startTicks) {
     }
   }
 
-  /// What `/proc` tells of a process, from its state on.
+  /// The fields of `/proc/PID/stat`, starting with the state.
   private static List<String> fields(long pid) throws IOException {
     String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-    // The name in parentheses may have spaces; what follows the last parenthesis has not.
+    // The command name, in parentheses, may contain spaces, so split only what follows it.
     return List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
   }
 
@@ -80,7 +78,7 @@ public record KnownProcess(long pid, long startTicks) {
     return Long.parseLong(fields.get(START_TIME_FIELD));
   }
 
-  /// Ends it: politely, and after `patience` by force. Returns when it is gone.
+  /// Sends SIGTERM, then SIGKILL if the process outlasts the timeout, and waits for it to exit.
   public void end(Duration patience) {
     Optional<ProcessHandle> handle = ProcessHandle.of(pid).filter(_ -> alive());
     handle.ifPresent(

@@ -7,10 +7,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// Starts processes that the kernel ends when this JVM ends, also when it is killed.
+/// Starts child processes that the kernel kills when this JVM exits, even after SIGKILL.
 ///
-/// The kernel's parent-death signal fires when the *thread* that made the child ends, so every
-/// child is made by one thread that lives as long as the JVM.
+/// The parent-death signal fires when the *thread* that started the child exits, so all children
+/// are started by one thread that lives as long as the JVM.
 public final class LinkedProcesses {
   private static final ExecutorService STARTER =
       Executors.newSingleThreadExecutor(
@@ -18,9 +18,9 @@ public final class LinkedProcesses {
 
   private LinkedProcesses() {}
 
-  /// Starts `builder`'s command, linked to this JVM. Its first word must be an absolute path.
+  /// Starts a process that dies with this JVM. The program must be given as an absolute path.
   ///
-  /// @throws IOException when the program cannot be started
+  /// @throws IOException if the program cannot be started
   public static Process start(ProcessBuilder builder) throws IOException {
     List<String> command = new ArrayList<>(HostPrograms.setpriv());
     command.addAll(builder.command());

@@ -5,7 +5,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/// The end of a log file, for errors and termination messages.
+/// Reads the end of a log file, for errors and termination messages.
 public final class LogTail {
   private LogTail() {}
 

@@ -10,31 +10,30 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Ahead-of-time caches for Java programs of this build, made once per build and JDK by a run of
-/// the program. With one a start takes about half of the processor time. Without one, when it
-/// cannot be made, the program starts all the same.
+/// Manages the JVM's ahead-of-time (AOT) caches, each created by one training run per build and
+/// JDK. A cache roughly halves the CPU time of a start. If none can be created, the program starts
+/// without one.
 public final class StartCache {
   private static final int WITHIN_SECONDS = 60;
   private static final Duration KEEP_UNUSED = Duration.ofMinutes(30);
 
   private StartCache() {}
 
-  /// Runs the program once, with this argument of the JVM before all others; returns when it has
-  /// ended.
+  /// A training run, which records an AOT cache.
   @FunctionalInterface
   public interface Training {
-    /// Runs it.
+    /// Runs the program once and waits for it to exit.
     ///
-    /// @param argument makes the JVM leave a cache as it ends
+    /// @param argument the JVM option that writes the cache on exit; pass it first
     void run(String argument) throws IOException;
   }
 
-  /// The cache for a program, made if there is none.
+  /// Returns a program's cache, creating it if necessary.
   ///
-  /// @param keep a folder of this program's caches alone, kept from one sandbox to the next
-  /// @param command the JVM and its flags; a cache holds for these alone
-  /// @param classPath the jars; classes in folders cannot be cached
-  /// @return the cache's file; empty when there is none and none can be made
+  /// @param keep this program's cache directory, shared between sandboxes
+  /// @param command the JVM and its flags; a cache is valid only for these
+  /// @param classPath must contain only jars, because classes in directories cannot be cached
+  /// @return the cache file; empty if it cannot be created
   public static List<Path> of(
       Path keep, List<String> command, List<Path> classPath, Training training) throws IOException {
     if (cacheable(classPath) && kept(keep, command, classPath).isEmpty()) {
@@ -43,7 +42,7 @@ public final class StartCache {
     return kept(keep, command, classPath);
   }
 
-  /// The cache for a program as [#of] takes it; empty when there is none.
+  /// Like [#of], but returns an empty list instead of creating a missing cache.
   public static List<Path> kept(Path keep, List<String> command, List<Path> classPath)
       throws IOException {
     if (!cacheable(classPath)) {
@@ -54,7 +53,7 @@ public final class StartCache {
     return cache.toFile().setLastModified(System.currentTimeMillis()) ? List.of(cache) : List.of();
   }
 
-  /// Waits until the process of a training has ended, and ends it when it takes too long.
+  /// Waits for a training run to exit, and kills it after a minute.
   public static void awaitEnd(Process process) {
     try {
       if (!process.waitFor(WITHIN_SECONDS, TimeUnit.SECONDS)) {

@@ -1,6 +1,6 @@
-/// Starts, recognises and ends the processes that a sandbox consists of. A process is named by its
-/// pid together with its start time, so that nothing else is ever ended by mistake. Every child
-/// dies with the JVM that started it, however that JVM ends.
+/// Starts, identifies and stops a sandbox's processes. A process is identified by its PID and start
+/// time, so that one with a reused PID is never killed by mistake. Child processes die with the JVM
+/// that started them.
 @NullMarked
 package io.nodewright.sandbox.process;
 

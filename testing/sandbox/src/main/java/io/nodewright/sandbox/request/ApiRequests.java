@@ -10,15 +10,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Sends single requests and tells how they were answered.
+/// Sends raw requests to the API server. Failures are returned, not thrown.
 public final class ApiRequests {
-  /// Content type of a patch that replaces what it names.
+  /// The content type of a JSON merge patch.
   public static final String JSON_MERGE = "application/merge-patch+json";
 
-  /// Content type of a patch that merges lists by their keys.
+  /// The content type of a strategic merge patch.
   public static final String STRATEGIC_MERGE = "application/strategic-merge-patch+json";
 
-  /// The answer's status when there was none.
+  /// The status of a request that received no response.
   public static final int UNANSWERED = 0;
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -28,21 +28,22 @@ public final class ApiRequests {
   /// The JDK fails requests beyond the API server's 100 streams per connection, which others share.
   private final Semaphore streams = new Semaphore(30, true);
 
-  /// Requests with the connection and the rights of `client`.
+  /// Uses the connection and credentials of `client`.
   public ApiRequests(KubernetesClient client) {
     this.client = client;
   }
 
-  /// Patches the object at `path` with `patch`, which is turned into JSON.
+  /// Patches the object at `path`.
   ///
-  /// @param contentType one of the constants here
+  /// @param contentType [#JSON_MERGE] or [#STRATEGIC_MERGE]
+  /// @param patch serialized as JSON
   public Answer patch(String path, String contentType, Object patch) {
     return send("PATCH", path, contentType, patch);
   }
 
   /// Deletes the object at `path`.
   ///
-  /// @param options the DeleteOptions, which are turned into JSON
+  /// @param options the DeleteOptions, serialized as JSON
   public Answer delete(String path, Object options) {
     return send("DELETE", path, "application/json", options);
   }
@@ -79,12 +80,11 @@ public final class ApiRequests {
     }
   }
 
-  /// How a request was answered.
+  /// The outcome of a request.
   ///
   /// @param status the HTTP status, or [#UNANSWERED]
-  /// @param problem what the server said of a request that it did not take
+  /// @param problem the error response or exception message; empty on success
   public record Answer(int status, String problem) {
-    /// Whether the request was taken.
     public boolean taken() {
       return status >= 200 && status < 300;
     }

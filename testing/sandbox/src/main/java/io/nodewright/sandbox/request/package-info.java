@@ -1,6 +1,6 @@
-/// Plain requests to the API server for what is sent thousands of times. The client library reads
-/// an object before it patches it and parses what comes back; heartbeats and pod statuses need
-/// neither. Everything else goes through the library.
+/// Raw API requests for heartbeats and pod statuses, which are sent thousands of times. The client
+/// library would read each object before patching it and parse the response; these requests need
+/// neither.
 @NullMarked
 package io.nodewright.sandbox.request;
 

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// One container of a workload: timers.
+/// A workload container, simulated with timers.
 final class WorkloadContainer implements RunningContainer {
   private static final int KILLED = 137;
 
@@ -21,8 +21,8 @@ final class WorkloadContainer implements RunningContainer {
   private long asked;
   private boolean wasAsked;
 
-  /// @param down completes when its node is down
-  /// @param ended is told once how it ended
+  /// @param down completes when the node goes down
+  /// @param ended called once, with the cause of termination
   WorkloadContainer(
       String id, Workload workload, CompletableFuture<Void> down, Consumer<WorkloadEnd.How> ended) {
     this.id = id;

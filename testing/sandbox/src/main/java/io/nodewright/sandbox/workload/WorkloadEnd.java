@@ -2,37 +2,32 @@ package io.nodewright.sandbox.workload;
 
 import java.time.Duration;
 
-/// How a workload's container ended.
-///
-/// @param namespace its Pod's namespace
-/// @param pod its Pod
-/// @param node where it ran
-/// @param how what ended it
+/// Records how a simulated workload container terminated.
 public record WorkloadEnd(String namespace, String pod, String node, How how) {
 
-  /// What ended it.
+  /// The cause of termination.
   public sealed interface How {
-    /// Itself, after it was asked to (SIGTERM).
+    /// The container exited after SIGTERM.
     ///
-    /// @param took how long that took
+    /// @param took the time from SIGTERM to exit
     record Itself(Duration took) implements How {}
 
-    /// SIGKILL, after it was asked to.
+    /// The container was killed after SIGTERM.
     ///
-    /// @param had how long it had since
-    /// @param grace how long its Pod asks for
+    /// @param had the time from SIGTERM to SIGKILL
+    /// @param grace the pod's termination grace period
     record Killed(Duration had, Duration grace) implements How {}
 
-    /// SIGKILL, and it had not been asked.
+    /// The container was killed without a preceding SIGTERM.
     ///
-    /// @param grace how long its Pod asks for
+    /// @param grace the pod's termination grace period
     record KilledUnasked(Duration grace) implements How {}
 
-    /// Its node, which went down under it.
+    /// The node went down while the container was running.
     record Node() implements How {}
   }
 
-  /// Whether it was ended before its grace period was over.
+  /// Whether the container was killed without receiving its full grace period.
   public boolean early() {
     return switch (how) {
       case How.Itself _ -> false;

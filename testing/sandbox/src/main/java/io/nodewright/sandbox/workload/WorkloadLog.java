@@ -3,11 +3,11 @@ package io.nodewright.sandbox.workload;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// How the workloads of a sandbox ended, in order.
+/// Records how a sandbox's workload containers terminated.
 public final class WorkloadLog {
   private final List<WorkloadEnd> ends = new CopyOnWriteArrayList<>();
 
-  /// All that have ended so far.
+  /// The terminations so far, oldest first.
   public List<WorkloadEnd> ends() {
     return List.copyOf(ends);
   }

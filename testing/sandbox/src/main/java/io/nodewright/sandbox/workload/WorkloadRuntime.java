@@ -9,15 +9,14 @@ import io.nodewright.sandbox.kubelet.StartOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Runs workloads itself, and leaves all other Pods of the node to another runtime.
+/// Simulates workload pods, and delegates all other pods to another runtime.
 public final class WorkloadRuntime implements ContainerRuntime {
   private final ContainerRuntime others;
   private final WorkloadLog log;
   private final Supplier<CompletableFuture<Void>> down;
 
-  /// @param others runs all other Pods, and knows whether the node is up
-  /// @param log is told how workloads end
-  /// @param down gives what completes when the node, as it is up now, is down
+  /// @param others runs all other pods, and reports whether the node is up
+  /// @param down supplies a future that completes when the node next goes down
   public WorkloadRuntime(
       ContainerRuntime others, WorkloadLog log, Supplier<CompletableFuture<Void>> down) {
     this.others = others;
@@ -76,7 +75,7 @@ public final class WorkloadRuntime implements ContainerRuntime {
 
     @Override
     public void close() {
-      // Nothing was made.
+      // Nothing to clean up.
     }
   }
 }

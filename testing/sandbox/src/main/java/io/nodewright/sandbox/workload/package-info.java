@@ -1,6 +1,6 @@
-/// Ordinary workloads of a sandbox: Pods that do nothing but be there, become ready and end as they
-/// are told. They cost a timer each and no process, on nodes with a host as well as on hollow ones,
-/// and how each of them ended is written down.
+/// Simulated workload pods, which become ready and react to SIGTERM after configurable delays. They
+/// use timers instead of processes, on hollow and other nodes alike. Each termination is recorded
+/// for tests to check.
 @NullMarked
 package io.nodewright.sandbox.workload;
 

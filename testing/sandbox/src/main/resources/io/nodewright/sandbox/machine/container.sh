@@ -1,17 +1,19 @@
-# container.sh - builds the root of one container and becomes its program.
+# container.sh - sets up one container's root file system, then execs its program.
 #
 # usage: container.sh OWN LOWER USR XATTR PID [KIND SOURCE TARGET]...
 #        -- SEARCH WORKDIR USER COUNT ENVIRONMENT... PROGRAM [ARGUMENT]...
 #
-# Runs in a node, in a mount namespace of its own that receives the node's mounts. OWN is the
-# container's folder; LOWER are the layers of its image; USR is "usr" when the image builds on this
-# computer's /usr; PID is "own" when the container has processes of its own only. The mounts come in
-# order:
-#   dir, file   SOURCE of the node must be there, or is made where the pod asks for that (dir+, file+)
-#   any         SOURCE of the node must be there
-# with "-ro" at the end for reading only. SEARCH is the list of folders that PROGRAM is looked for in, USER
-# is "uid:gid" or empty for root, and COUNT says how many NAME=VALUE follow. PROGRAM replaces this process.
-# What goes wrong is told in OWN/start-error.
+# Runs on a node, in a new mount namespace into which the node's mounts propagate.
+#   OWN     the container's directory; a setup error is written to OWN/start-error
+#   LOWER   the image's layers, as an overlayfs lowerdir
+#   USR     "usr" to mount the local machine's /usr as the base image
+#   XATTR   an extra overlay mount option with a leading comma, or empty
+#   PID     "own" if the container has its own PID namespace
+#   KIND    dir, file or any if SOURCE must exist on the node; dir+ or file+ to create it if it is
+#           missing. The suffix -ro makes the mount read-only. Mounts are applied in order.
+#   SEARCH  the PATH in which to look for PROGRAM
+#   USER    uid:gid, or empty for root
+#   COUNT   the number of NAME=VALUE arguments that follow
 
 set -Eeuo pipefail
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin
@@ -21,7 +23,7 @@ own=$1 lower=$2 usr=$3 xattr=$4 pid=$5
 shift 5
 root=$own/rootfs
 
-# fail TEXT: the first text counts, as what follows from it says less.
+# fail TEXT: records the error and exits. Only the first is kept; later ones are consequences.
 fail() {
   [ -s "$own/start-error" ] || echo "$*" >"$own/start-error"
   exit 128
@@ -52,7 +54,7 @@ inside() {
   REPLY=$at
 }
 
-# attach OPTION SOURCE TARGET: shows a file or folder of the node in the container.
+# attach OPTION SOURCE TARGET: bind-mounts a path of the node into the container; OPTION is ro or rw.
 attach() {
   inside "$3"
   local target=$REPLY
@@ -80,14 +82,14 @@ mount_one() {
     file*) [ -f "$source" ] || fail "hostPath type check failed: $source is not a file" ;;
   esac
   attach "$option" "$source" "$target"
-  # A container that shows the node's root would show its own root in it again.
+  # A recursive mount of the node's root includes the container's own root; unmount that copy.
   if [ "$source" = / ]; then
     inside "$target$root"
     umount --lazy "$REPLY" 2>/dev/null || true
   fi
 }
 
-# The node's devices in a folder of the container's own, where it finds its termination log too.
+# Mounts the node's devices in a private /dev, which later also holds the termination log.
 mount_devices() {
   local name
   mkdir -p "$root/dev"
@@ -117,7 +119,7 @@ mount_root() {
   fi
 }
 
-# check_program PATH NAME: says so when NAME is no program below the root.
+# check_program PATH NAME: fails unless NAME is an executable in the container.
 check_program() {
   local folder
   if [[ $2 == */* ]]; then

@@ -1,11 +1,14 @@
-# machine.sh - process 1 of a sandbox node.
+# machine.sh - the init process (PID 1) of a sandbox node.
 #
 # usage: machine.sh NODE NAME IMAGES JDK XATTR
 #
-# Runs in fresh mount, PID, IPC, UTS and network namespaces. NODE is the node's folder: NODE/host
-# becomes its root, NODE/usr has what it changes in /usr, NODE/boot-id names this boot. IMAGES and JDK
-# are folders of this computer that containers need; XATTR is an option of overlay mounts. Says READY
-# when the node is up, then waits for orders. When this process ends, the node is down.
+# Runs in new mount, PID, IPC, UTS and network namespaces. Prints READY when the node is up, then
+# waits for a reboot or poweroff command. The node is down once this process exits.
+#   NODE         the node's directory: host is its root, usr holds its changes to /usr, and boot-id
+#                holds the ID of this boot
+#   NAME         the host name
+#   IMAGES, JDK  directories of the local machine that containers need
+#   XATTR        an extra overlay mount option with a leading comma, or empty
 
 set -euo pipefail
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin
@@ -13,10 +16,10 @@ umask 022
 
 node=$1 name=$2 images=$3 jdk=$4 xattr=$5
 host=$node/host
-shared=$host/run/sandbox # what this computer shows the node, for its containers
+shared=$host/run/sandbox # directories of the local machine that containers need
 
-# show SOURCE TARGET: a folder of this computer, for reading. Making it read-only can be refused where
-# the source's own mount has flags that cannot be given up; what lies there is nobody's to change then.
+# show SOURCE TARGET: bind-mounts a local directory read-only. The remount can fail if the source
+# mount has locked flags; the directory then keeps the source's mount options.
 show() {
   mkdir -p "$2"
   mount --rbind "$1" "$2"
@@ -65,7 +68,7 @@ mount_usr() {
   overlay ''
 }
 
-# The harmless devices only. Writing to the kernel's log is nothing.
+# Exposes only harmless devices. Writes to /dev/kmsg are discarded.
 mount_devices() {
   local device
   mkdir -p "$host/dev"
@@ -86,8 +89,8 @@ mount_devices() {
   ln -s /proc/self/fd/2 "$host/dev/stderr"
 }
 
-# The kernel is this computer's too, so its settings are shown as files of the node's own. They are
-# those of this computer again after each boot, as after a real one.
+# The kernel is shared with the local machine, so the node gets a private copy of /proc/sys. Each
+# boot resets the copy to the local machine's values.
 mount_kernel_settings() {
   local settings=$node/proc-sys part
   mkdir -p "$host/proc" "$host/sys"
@@ -106,14 +109,14 @@ mount_kernel_settings() {
   mount -t sysfs -o ro sysfs "$host/sys" || true
 }
 
-# What a boot clears.
+# Empties /run and /tmp, as a real boot does.
 clear_run() {
   find "$host/run" "$host/tmp" -mindepth 1 -delete 2>/dev/null || true
   mkdir -p "$host/run/lock" "$host/run/sandbox"
 }
 
-# There is no service manager. Scripts stand in for its commands that act on a host; they say themselves
-# what they do. A package may put others in their place.
+# The node has no service manager, so scripts stand in for systemctl, service and the reboot
+# commands. Existing files are kept, because a package may have replaced them.
 install_host_commands() {
   local folder=$host/usr/local/sbin name
   mkdir -p "$folder"
@@ -153,7 +156,7 @@ apply_sysctl_files() {
 await_orders() {
   local order
   mkfifo -m 600 /run/sandbox/control
-  exec 8<>/run/sandbox/control # for writing too, so that it never ends
+  exec 8<>/run/sandbox/control # also open for writing, so that reads never see EOF
   echo READY
   while read -r order <&8; do
     case $order in

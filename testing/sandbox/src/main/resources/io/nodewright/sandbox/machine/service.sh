@@ -1,7 +1,7 @@
 #!/bin/sh
-# service - stands in for the command of the same name on a sandbox node.
+# service - a fake of the service command for sandbox nodes.
 #
-# Notes each call in /var/log/service.log. It knows the units that systemctl knows.
+# Logs each call to /var/log/service.log. Succeeds if the service has a systemd unit file.
 
 echo "$*" >>/var/log/service.log
 

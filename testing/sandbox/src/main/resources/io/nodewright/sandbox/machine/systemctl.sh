@@ -1,9 +1,9 @@
 #!/bin/sh
-# systemctl - stands in for the service manager of a sandbox node, which has none.
+# systemctl - a fake of systemctl for sandbox nodes, which have no service manager.
 #
-# Notes each call in /var/log/systemctl.log and does nothing but reboot the node. A unit is known when there
-# is a file of its name in one of the folders below; for any other it answers as systemctl does. While
-# /var/lib/sandbox/ignores-reboots is there, a reboot is accepted and nothing follows.
+# Logs each call to /var/log/systemctl.log. Only reboot and shutdown commands have an effect: they
+# reboot the node, unless /var/lib/sandbox/ignores-reboots exists. A command on a unit that has no
+# unit file fails with status 5, like the real systemctl.
 
 echo "$*" >>/var/log/systemctl.log
 

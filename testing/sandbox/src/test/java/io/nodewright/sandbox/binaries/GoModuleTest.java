@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
-/// The module that a program is built in.
 class GoModuleTest {
   @Test
   void foldersOfUpstreamsTreeAreReplacedByWhatIsPublishedFromThem() {

@@ -11,7 +11,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What is found in a store under which reference.
 class ImageStoreTest {
   private final TestFolder temporary = new TestFolder();
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Images in the OCI image layout.
 class OciLayoutTest {
   @TempDir private Path temporary = Path.of("");
   private Path layout = Path.of("");
@@ -73,7 +72,7 @@ class OciLayoutTest {
     assertTrue(String.valueOf(problem.getMessage()).contains("has SHA-256"));
   }
 
-  /// Writes an image of these layers; gives the digest of the last one.
+  /// Writes an image with these layers, and returns the digest of the last one.
   private String image(byte[]... layers) throws IOException {
     List<String> descriptors = new ArrayList<>();
     String last = "";

@@ -7,23 +7,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
-/// Makes small tar archives for tests.
+/// Builds small tar archives for tests.
 public final class TarWriter {
   private static final int BLOCK = 512;
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-  /// Adds a regular file.
   public TarWriter file(String path, String content) {
     return member(path, '0', 0644, "", content.getBytes(StandardCharsets.UTF_8));
   }
 
-  /// Adds a program.
+  /// Adds an executable file.
   public TarWriter program(String path, byte[] content) {
     return member(path, '0', 0755, "", content);
   }
 
-  /// Adds a folder.
   public TarWriter folder(String path) {
     return member(path + "/", '5', 0755, "", new byte[0]);
   }
@@ -33,7 +31,6 @@ public final class TarWriter {
     return member(path, '2', 0777, target, new byte[0]);
   }
 
-  /// The archive.
   public byte[] bytes() {
     byte[] end = new byte[2 * BLOCK];
     ByteArrayOutputStream all = new ByteArrayOutputStream();
@@ -42,7 +39,6 @@ public final class TarWriter {
     return all.toByteArray();
   }
 
-  /// The archive, gzipped.
   public byte[] gzipped() {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {

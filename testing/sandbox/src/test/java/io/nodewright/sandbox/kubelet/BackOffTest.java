@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The kubelet's pauses between tries (contract 03 §14: 0, 10, 20 … 300 s).
 class BackOffTest {
   @ParameterizedTest
   @CsvSource({"1,0", "2,10", "3,20", "4,40", "5,80", "6,160", "7,300", "8,300", "1000,300"})

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/// What a kubelet reports of a pod, from what its containers do.
 class PodStatusReportTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00.5Z");
 

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Where the variables of a container come from.
 class EnvironmentTest {
   private static final Pod POD =
       new PodBuilder()

@@ -11,7 +11,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// How the files of a ConfigMap lie in its volume.
 class LinkedFolderTest {
   @TempDir private Path folder = Path.of("");
 

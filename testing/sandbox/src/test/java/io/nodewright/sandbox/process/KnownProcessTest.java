@@ -13,7 +13,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Processes that are recognised again, and nothing else.
 class KnownProcessTest {
   @TempDir private Path temporary = Path.of("");
 

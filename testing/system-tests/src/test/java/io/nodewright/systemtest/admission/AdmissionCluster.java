@@ -28,8 +28,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A control plane with our kinds, and replicas of the webhooks behind a Service. There is no
-/// network between Services and processes: the Service is an alias of this computer.
+/// A control plane with the CRDs, and webhook replicas that run in this JVM. The webhook Service is
+/// an ExternalName for localhost, because the sandbox has no Service network.
 final class AdmissionCluster implements AutoCloseable {
 
   static final String NAMESPACE = "nodewright";
@@ -42,7 +42,6 @@ final class AdmissionCluster implements AutoCloseable {
   private final Sandbox sandbox;
   private final List<Replica> replicas = new CopyOnWriteArrayList<>();
 
-  /// A replica: its webhooks, and a client of its own.
   record Replica(Webhooks webhooks, KubernetesClient client) {}
 
   AdmissionCluster() throws IOException {
@@ -64,7 +63,7 @@ final class AdmissionCluster implements AutoCloseable {
     return balancer;
   }
 
-  /// An alias of this computer.
+  /// Creates an ExternalName Service that points to localhost.
   void service(String name) {
     client()
         .resource(
@@ -81,7 +80,7 @@ final class AdmissionCluster implements AutoCloseable {
         .create();
   }
 
-  /// Starts a replica; it is called once it is ready.
+  /// Starts a replica, which receives requests once it is ready.
   Replica start(CertificateTimes times, CertificateSource source) throws IOException {
     KubernetesClient own = new KubernetesClientBuilder().withConfig(sandbox.clientConfig()).build();
     Webhooks webhooks =
@@ -101,7 +100,7 @@ final class AdmissionCluster implements AutoCloseable {
     return replica;
   }
 
-  /// As a Service does: nobody is sent to a replica that is not ready.
+  /// Adds the replica to the balancer once it is ready, as a Service does with its endpoints.
   private void callWhenReady(Replica replica) {
     until("the replica is ready", () -> replica.webhooks().ready() || !replicas.contains(replica));
     synchronized (replicas) {
@@ -111,10 +110,11 @@ final class AdmissionCluster implements AutoCloseable {
     }
   }
 
-  /// Ends a replica as a rolling update does.
+  /// Drains and stops a replica, as a rolling update does.
   void stop(Replica replica) {
     replica.webhooks().drain();
-    // Otherwise a replica that has just become ready is added back, and its closed port stays.
+    // Without the lock, a replica that has just become ready could be added back with a closed
+    // port.
     synchronized (replicas) {
       replicas.remove(replica);
       balancer.remove(replica.webhooks().port());

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// What a Service does: connections go to the targets in turn; those that stand stay.
+/// A round-robin TCP load balancer that stands in for a Service. Removing a target does not close
+/// its open connections.
 final class Balancer implements AutoCloseable {
 
   private final ServerSocket server;
@@ -48,7 +49,7 @@ final class Balancer implements AutoCloseable {
         Socket client = server.accept();
         Thread.ofVirtual().start(() -> join(client));
       } catch (IOException e) {
-        return; // closed
+        return; // the balancer was closed
       }
     }
   }
@@ -68,7 +69,7 @@ final class Balancer implements AutoCloseable {
         back.join();
       }
     } catch (IOException e) {
-      // One side is gone; both are closed.
+      // One side disconnected; both sockets are closed.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -88,7 +89,7 @@ final class Balancer implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // It is of no use any more.
+      // The socket is being discarded anyway.
     }
   }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// Certificates from the first one on, against a real API server (contract 08 §5 and §6).
+/// Tests the creation and rotation of webhook certificates against a real API server.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CertificatesTest {
@@ -57,19 +57,19 @@ class CertificatesTest {
   }
 
   @Test
-  @DisplayName("two rotations with two replicas under constant load, without a failed write")
+  @DisplayName("no write fails during two certificate rotations with two replicas under load")
   void twoRotations() throws Exception {
     rotate(2, scaled(15));
   }
 
   @Test
   @Tag("slow")
-  @DisplayName("ten rotations of certificates that live a minute, without a failed write")
+  @DisplayName("no write fails during ten rotations of one-minute certificates")
   void tenRotations() throws Exception {
     rotate(10, scaled(60));
   }
 
-  /// A year and its five minutes, in seconds.
+  /// Certificate timing for a lifetime of `seconds`, so that rotations happen during a test.
   private static CertificateTimes scaled(int seconds) {
     Duration life = Duration.ofSeconds(seconds);
     return new CertificateTimes(
@@ -91,19 +91,19 @@ class CertificatesTest {
                 !first.webhooks().certificate().equals(before)
                     && first.webhooks().certificate().equals(second.webhooks().certificate()));
         long judged = load.judged();
-        until("writes go on", () -> load.judged() > judged + 20 || !load.failures().isEmpty());
+        until("writes continue", () -> load.judged() > judged + 20 || !load.failures().isEmpty());
         assertEquals(List.of(), load.failures());
       }
-      until("the last old authority is forgotten", () -> trusted().size() == 1);
+      until("the old CA is removed from the bundle", () -> trusted().size() == 1);
       long judged = load.judged();
-      until("writes go on", () -> load.judged() > judged + 20 || !load.failures().isEmpty());
+      until("writes continue", () -> load.judged() > judged + 20 || !load.failures().isEmpty());
       assertEquals(List.of(), load.failures());
       System.out.println(rotations + " rotations, " + load.judged() + " writes, none failed");
     }
   }
 
   @Test
-  @DisplayName("replicas are replaced one by one under constant load, without a failed write")
+  @DisplayName("no write fails while the replicas are replaced one by one under load")
   void rollingUpdate() throws Exception {
     cluster.install("nodewright", SERVICE);
     List<Replica> old =
@@ -119,17 +119,17 @@ class CertificatesTest {
         each.webhooks().drain();
         cluster.balancer().remove(each.webhooks().port());
         long judged = load.judged();
-        until("writes go on", () -> load.judged() > judged + 200 || !load.failures().isEmpty());
+        until("writes continue", () -> load.judged() > judged + 200 || !load.failures().isEmpty());
         cluster.stop(each);
         long after = load.judged();
-        until("writes go on", () -> load.judged() > after + 200 || !load.failures().isEmpty());
+        until("writes continue", () -> load.judged() > after + 200 || !load.failures().isEmpty());
       }
       assertEquals(List.of(), load.failures());
     }
   }
 
   @Test
-  @DisplayName("a new Service name, a lost name or a broken Secret makes a new certificate")
+  @DisplayName("a changed Service name or a damaged or deleted Secret triggers a new certificate")
   void triggers() throws Exception {
     cluster.install("nodewright", SERVICE);
     Replica replica = cluster.start(LONG, CertificateSource.OPERATOR);
@@ -152,7 +152,7 @@ class CertificatesTest {
             () -> !replica.webhooks().certificate().equals(before));
       }
       cluster.client().secrets().inNamespace(NAMESPACE).withName(SECRET).delete();
-      until("the Secret is made again", () -> cluster.secret() != null);
+      until("the Secret is recreated", () -> cluster.secret() != null);
       assertEquals(List.of(), load.failures());
     }
     cluster.awaitReady();
@@ -160,7 +160,7 @@ class CertificatesTest {
   }
 
   @Test
-  @DisplayName("after an outage of the API server certificates are looked after as before")
+  @DisplayName("certificate management resumes after an API server outage")
   void outage() throws Exception {
     cluster.install("nodewright", SERVICE);
     Replica replica = cluster.start(LONG, CertificateSource.OPERATOR);
@@ -169,7 +169,7 @@ class CertificatesTest {
     String served = replica.webhooks().certificate();
 
     cluster.sandbox().stopApiServer();
-    assertTrue(replica.webhooks().ready(), "what is served is no worse for it");
+    assertTrue(replica.webhooks().ready(), "an outage must not affect readiness");
     cluster.sandbox().startApiServer();
 
     awaitCalls();
@@ -180,17 +180,17 @@ class CertificatesTest {
   }
 
   @Test
-  @DisplayName("a replica is not ready before the API server trusts what it serves")
+  @DisplayName("a replica is not ready until the API server trusts its certificate")
   void readiness() throws Exception {
     cluster.install("nodewright", SERVICE);
     Replica replica = cluster.start(LONG, CertificateSource.EXTERNAL);
-    until("it has looked", () -> replica.webhooks().looks() > 0);
+    until("the first reconcile has run", () -> replica.webhooks().looks() > 0);
     assertFalse(replica.webhooks().ready(), "no certificate, and nobody makes one");
     cluster.stop(replica);
     Replica own = cluster.start(LONG, CertificateSource.OPERATOR);
     until("it is ready", () -> own.webhooks().ready());
     assertTrue(trusted().stream().noneMatch(String::isEmpty), "ready without trust");
-    // An installer that takes the trust away makes a gap, which is filled at once.
+    // If an installer clears the CA bundle, the operator restores it.
     cluster
         .client()
         .admissionRegistration()
@@ -202,12 +202,12 @@ class CertificatesTest {
               each.getWebhooks().forEach(one -> one.getClientConfig().setCaBundle(""));
               return each;
             });
-    until("the trust is back", () -> trusted().stream().noneMatch(String::isEmpty));
+    until("the CA bundle is restored", () -> trusted().stream().noneMatch(String::isEmpty));
     awaitCalls();
   }
 
   @Test
-  @DisplayName("every entry of ours is trusted, and no foreign one is touched")
+  @DisplayName("the CA bundle is injected into this release's webhooks and no others")
   void foreignConfigurations() throws Exception {
     cluster.install("nodewright", SERVICE);
     cluster.install("other", "other-service");
@@ -226,16 +226,16 @@ class CertificatesTest {
   }
 
   @Test
-  @DisplayName("a replica that nobody calls, beside another Service, makes no certificate")
+  @DisplayName("a replica creates no certificate while the webhooks point to another Service")
   void nobodyCallsUs() throws Exception {
     cluster.install("nodewright", "renamed-service");
     Replica replica = cluster.start(LONG, CertificateSource.OPERATOR);
-    until("it has looked twice", () -> replica.webhooks().looks() >= 2);
+    until("two reconciles have run", () -> replica.webhooks().looks() >= 2);
     assertEquals(null, cluster.secret());
     assertFalse(replica.webhooks().ready());
 
     cluster.install("nodewright", SERVICE);
-    until("it makes one when it is called", () -> replica.webhooks().ready());
+    until("the replica creates a certificate", () -> replica.webhooks().ready());
     Secret made = Objects.requireNonNull(cluster.secret());
     assertEquals("kubernetes.io/tls", made.getType());
     assertEquals(SERVICE, made.getMetadata().getAnnotations().get("nodewright.nvidia.com/service"));
@@ -285,7 +285,7 @@ class CertificatesTest {
             });
   }
 
-  /// The configurations are with the API server at once; that it goes by them takes a moment.
+  /// Waits until the API server calls the webhooks; it loads new configurations with a short delay.
   private void awaitCalls() {
     Requests requests = new Requests(cluster.client());
     String policy =
@@ -300,7 +300,8 @@ class CertificatesTest {
         () -> requests.tryCreate("deploymentpolicies", policy).accepted());
   }
 
-  /// What our entries trust, each bundle once.
+  /// The certificates in the distinct CA bundles of this release's webhooks; an empty string for an
+  /// empty bundle.
   private List<String> trusted() {
     return bundles("nodewright").stream()
         .distinct()

@@ -9,7 +9,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// People who write all the time: each write must be judged as it should.
+/// Continuously sends valid and invalid dry-run writes, and checks each admission response.
 final class Load implements AutoCloseable {
 
   private static final int WRITERS = 3;
@@ -22,7 +22,7 @@ final class Load implements AutoCloseable {
       spec: {default: {budget: {count: 1}}}
       """;
 
-  /// Only the webhook refuses it: no schema knows which policies there are.
+  /// Only the webhook can reject this, because the CRD schema cannot check that a policy exists.
   private static final String REFUSED =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
@@ -44,12 +44,12 @@ final class Load implements AutoCloseable {
     }
   }
 
-  /// Writes that were judged as they should.
+  /// The number of writes that received the expected response.
   long judged() {
     return judged.get();
   }
 
-  /// All others.
+  /// The unexpected responses.
   List<String> failures() {
     return List.copyOf(failures);
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The operator's own process serves admission.
+/// Tests the webhooks as served by a real operator process.
 @Tag("sandbox")
 class OperatorWebhooksTest {
 
@@ -39,7 +39,7 @@ class OperatorWebhooksTest {
   }
 
   @Test
-  @DisplayName("a replica makes its certificate and is ready while another one leads")
+  @DisplayName("a standby replica creates its certificate and serves admission without the lease")
   void withoutTheLease() throws Exception {
     cluster
         .client()

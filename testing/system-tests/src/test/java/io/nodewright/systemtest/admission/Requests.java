@@ -8,7 +8,8 @@ import java.util.concurrent.CompletionException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Requests to the API server whose whole answer counts, warnings as well.
+/// Sends raw requests to the API server, so that tests can check the whole response, including
+/// warnings.
 final class Requests {
 
   private static final String GROUP = "/apis/nodewright.nvidia.com/v1alpha1/";
@@ -19,18 +20,16 @@ final class Requests {
     this.client = client;
   }
 
-  /// An answer.
+  /// An HTTP response.
   ///
-  /// @param code of HTTP; 0 without an answer
-  /// @param body as text
-  /// @param warnings the headers of that name
+  /// @param code 0 if there was no response
+  /// @param warnings the values of the `Warning` headers
   record Answer(int code, String body, List<String> warnings) {
     boolean accepted() {
       return code >= 200 && code < 300;
     }
 
-    /// The text of a refusal, with all paths in one form: the schema's rules name a member of a map
-    /// in brackets.
+    /// The error message, with the schema's `packages[name]` paths normalized to `packages.name`.
     String said() {
       return JsonMapper.shared()
           .readTree(body)
@@ -40,22 +39,21 @@ final class Requests {
     }
   }
 
-  /// An object as it is stored.
   JsonNode read(String plural, String name) {
     return JsonMapper.shared().readTree(send("GET", plural + "/" + name, "").body());
   }
 
-  /// Changes members of an object, for good.
+  /// Applies a JSON merge patch. Unlike the `try` methods, this is not a dry run.
   Answer patch(String plural, String name, String merge) {
     return send("PATCH", plural + "/" + name, merge, "application/merge-patch+json");
   }
 
-  /// Creates an object, without storing it.
+  /// Creates an object as a dry run.
   Answer tryCreate(String plural, String yaml) {
     return send("POST", plural + "?dryRun=All", yaml);
   }
 
-  /// Replaces an object, without storing it.
+  /// Replaces an object as a dry run.
   Answer tryReplace(String plural, String name, String yaml) {
     return send("PUT", plural + "/" + name + "?dryRun=All", yaml);
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What a real API server answers with our webhooks: contract 01 §6.
+/// Tests the admission rules through a real API server that calls the webhooks.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RulesOnServerTest {
@@ -104,7 +104,7 @@ class RulesOnServerTest {
   }
 
   @Test
-  @DisplayName("a policy that a NodeWright names is not deleted; nobody's is")
+  @DisplayName("a policy can be deleted only when no NodeWright references it")
   void deletionOfAPolicy() {
     cluster.sandbox().apply(policy("named", "default: {budget: {count: 1}}"));
     cluster.sandbox().apply(nodeWright("user", "deploymentPolicy: named"));

@@ -26,14 +26,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/// What holds while nobody answers the webhooks: the rules in the schema, in the contract's words.
+/// Tests the validation that the CRD schemas provide without the webhooks.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SchemaAloneTest {
 
   private static final YAMLMapper YAML = YAMLMapper.builder().build();
 
-  /// Breaks nearly all of the rules at once.
+  /// Objects that violate nearly all rules. They are stored before the rules are installed.
   private static final String WRONG =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
@@ -152,7 +152,7 @@ class SchemaAloneTest {
     assertEquals(422, worse.code(), worse.toString());
   }
 
-  /// Takes out every rule that is an expression, as a schema of before had none.
+  /// Removes all CEL rules, to imitate an older CRD that had none.
   private static void withoutRules(JsonNode node) {
     if (node instanceof ObjectNode object) {
       object.remove("x-kubernetes-validations");

@@ -1,5 +1,5 @@
-/// Admission as a user meets it: a real API server that calls our webhooks, through a balancer as a
-/// Service is one.
+/// Tests admission with a real API server, which calls the webhooks through a load balancer that
+/// stands in for a Service.
 @NullMarked
 package io.nodewright.systemtest.admission;
 

@@ -7,21 +7,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Programs as a service account: with its rights and no others.
+/// Creates kubeconfigs that run a program with only a ServiceAccount's permissions.
 final class AccountKubeconfig {
 
   private static final long HOUR = 3600;
 
   private AccountKubeconfig() {}
 
-  /// The user name of an account.
   static String user(String namespace, String account) {
     return "system:serviceaccount:%s:%s".formatted(namespace, account);
   }
 
-  /// Writes a kubeconfig of the account, which must be there.
-  ///
-  /// @return the file
+  /// Writes a kubeconfig for an existing ServiceAccount, and returns its path.
   static Path write(Sandbox sandbox, String namespace, String account) throws IOException {
     Config admin = sandbox.clientConfig();
     String token =

@@ -12,31 +12,28 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What the API server wrote down of one account's requests.
-///
-/// @param file the log of a sandbox that was started with audit
-/// @param user the account's user name
+/// The requests of one user in the API server's audit log. The sandbox must have auditing enabled.
 record AuditLog(Path file, String user) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final Set<String> READS = Set.of("get", "list", "watch");
   private static final int FORBIDDEN = 403;
 
-  /// A request that was answered.
+  /// A completed request.
   ///
-  /// @param what verb, resource and namespace
+  /// @param what the verb, resource, namespace and name
   record Request(Instant at, String verb, String what, int code) {}
 
   static AuditLog of(Sandbox sandbox, String user) {
     return new AuditLog(sandbox.folder().resolve("logs/audit.log"), user);
   }
 
-  /// What was refused for want of a right.
+  /// The requests that were rejected with 403 Forbidden.
   List<String> forbidden() {
     return requests().filter(each -> each.code() == FORBIDDEN).map(Request::what).toList();
   }
 
-  /// What has changed something since `begin`, renewals of leases and reviews aside.
+  /// The write requests since `begin`, except lease renewals and token or access reviews.
   List<String> writesSince(Instant begin) {
     return requests()
         .filter(each -> each.at().isAfter(begin))
@@ -46,7 +43,6 @@ record AuditLog(Path file, String user) {
         .toList();
   }
 
-  /// How many requests there are.
   long count() {
     return requests().count();
   }
@@ -54,7 +50,7 @@ record AuditLog(Path file, String user) {
   private Stream<Request> requests() {
     try {
       return Files.readAllLines(file).stream()
-          .filter(line -> line.endsWith("}")) // the last one may be half written
+          .filter(line -> line.endsWith("}")) // the last line may be partly written
           .map(JSON::readTree)
           .filter(each -> each.at("/user/username").asString("").equals(user))
           .map(AuditLog::request);

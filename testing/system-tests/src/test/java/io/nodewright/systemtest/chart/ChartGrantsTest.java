@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/// What the chart grants the operator is what the operator asks for at start.
+/// Checks that the chart's RBAC rules equal the permissions that the operator checks at startup.
 @Tag("sandbox")
 class ChartGrantsTest {
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A real API server takes what the chart renders, and grants no more than contract 08 §7 has.
+/// Checks that a real API server accepts the rendered chart and enforces least-privilege RBAC.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChartOnServerTest {
@@ -45,7 +45,8 @@ class ChartOnServerTest {
   void install() throws IOException {
     sandbox.createNamespace("nodewright");
     assertEquals("", apply(false).err());
-    // What hooks run cannot be changed, only made again.
+    // The pod template of a hook Job is immutable, so delete the Jobs before the chart is applied
+    // again.
     assertEquals(0, kubectl("delete", "jobs", "--all", "-n", "nodewright").status());
   }
 
@@ -55,7 +56,7 @@ class ChartOnServerTest {
     folder.close();
   }
 
-  @ParameterizedTest(name = "the API server takes the chart with {0}")
+  @ParameterizedTest(name = "the API server accepts the chart with {0}")
   @CsvSource({
     "useHostNetwork=true",
     "controllerManager.podDisruptionBudget.minAvailable=0",
@@ -73,7 +74,7 @@ class ChartOnServerTest {
     assertEquals(0, result.status(), result.out());
   }
 
-  @ParameterizedTest(name = "may the operator {0} {1} in {2}: {3}")
+  @ParameterizedTest(name = "can the operator {0} {1} in {2}: {3}")
   @CsvSource({
     "get, secrets/webhook-cert, nodewright, yes",
     "get, secrets/other, nodewright, no",
@@ -94,7 +95,7 @@ class ChartOnServerTest {
     "update, nodewrights.nodewright.nvidia.com, nodewright, no",
     "delete, nodewrights.nodewright.nvidia.com, nodewright, no",
     "get, deploymentpolicies.nodewright.nvidia.com, nodewright, yes",
-    "create, deploymentpolicies.nodewright.nvidia.com, nodewright, yes", // for legacy mirrors
+    "create, deploymentpolicies.nodewright.nvidia.com, nodewright, yes", // to mirror legacy Skyhook policies
     "delete, deploymentpolicies.nodewright.nvidia.com, nodewright, no",
     "update, jobs.batch, nodewright, no",
     "update, secrets/webhook-cert, nodewright, yes",
@@ -189,7 +190,7 @@ class ChartOnServerTest {
     }
   }
 
-  /// `can-i` remarks that nodes have no namespace.
+  /// Removes the warning of `kubectl auth can-i` that nodes are not namespaced.
   private static String withoutRemarks(String text) {
     return text.lines()
         .filter(line -> !line.isBlank() && !line.startsWith("Warning: resource 'nodes'"))

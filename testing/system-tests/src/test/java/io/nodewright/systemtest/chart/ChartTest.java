@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/// What the chart renders: contract 08 §2.1, §3, §14.
+/// Tests the rendered chart, without a cluster.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChartTest {
@@ -53,8 +53,7 @@ class ChartTest {
     assertEquals(0, result.status(), result.out() + result.err());
   }
 
-  /// O1.
-  @ParameterizedTest(name = "release {0} with {1}")
+  @ParameterizedTest(name = "release {0} with {1} renders the expected objects")
   @CsvSource({
     "nodewright, '', nodewright",
     "nodes, '', nodes-nodewright",
@@ -122,7 +121,8 @@ class ChartTest {
         .sorted();
   }
 
-  /// O2: where a value goes. A kind, a pointer into it, and what is there.
+  /// Each case has a chart value, an object kind, a JSON pointer and the value expected there. An
+  /// empty string means that the field must be absent.
   static Stream<Arguments> values() {
     return Stream.of(
         env("controllerManager.manager.env.copyDirRoot=/opt/x", "COPY_DIR_ROOT", "/opt/x"),
@@ -267,7 +267,7 @@ class ChartTest {
             "prometheus"));
   }
 
-  @ParameterizedTest(name = "{0} reaches {2}")
+  @ParameterizedTest(name = "{0} affects {2}")
   @MethodSource("values")
   void reaches(String value, String kind, String pointer, String expected) throws IOException {
     List<String> found = found(kind, pointer, "--set=" + value);
@@ -291,7 +291,7 @@ class ChartTest {
     assertEquals(List.of(value), found(pod(), "env " + name));
   }
 
-  /// O3.
+  /// Each case has a namespace, invalid values, and text that the error must contain.
   static Stream<Arguments> refusals() {
     return Stream.of(
         Arguments.of("default", "", "namespace"),
@@ -335,7 +335,7 @@ class ChartTest {
         Arguments.of("ns", "webhook.removalImage=alpine/kubectl", "webhook.removalImage"));
   }
 
-  @ParameterizedTest(name = "in {0} with {1}")
+  @ParameterizedTest(name = "rejects namespace {0} with {1}")
   @MethodSource("refusals")
   void refuses(String namespace, String value, String named) throws IOException {
     Helm.Result result =
@@ -345,7 +345,7 @@ class ChartTest {
     assertTrue(result.err().contains(named), () -> named + " is not named in: " + result.err());
   }
 
-  @ParameterizedTest(name = "{0} nodes and {1} packages: {2} {3} {4} {5}")
+  @ParameterizedTest(name = "{0} nodes and {1} packages get memory {2} to {3} and CPU {4} to {5}")
   @CsvSource({
     "1, 1, 256Mi, 512Mi, 500m, 1000m",
     "500, 4, 256Mi, 512Mi, 525m, 1050m",
@@ -364,9 +364,9 @@ class ChartTest {
     assertEquals(List.of(cpuLimit), found(pod(), resources + "/limits/cpu", values));
   }
 
-  /// YAML takes a name of digits for a number unless it is quoted, and the API server refuses it.
+  /// YAML parses an unquoted all-digit name as a number, which the API server rejects.
   @Test
-  @DisplayName("names that look like numbers stay names")
+  @DisplayName("names that look like numbers are rendered as strings")
   void namesOfDigits() throws IOException {
     List<JsonNode> objects =
         helm.objects(
@@ -404,7 +404,7 @@ class ChartTest {
   }
 
   @Test
-  @DisplayName("a node port of the metrics Service is kept")
+  @DisplayName("the metrics Service keeps a configured nodePort")
   void nodePort() throws IOException {
     String values =
         "--set=metricsService.type=NodePort,metricsService.ports[0].name=m,metricsService.ports[0].port=1";
@@ -413,7 +413,8 @@ class ChartTest {
     assertEquals(List.of("30443"), found("Service", "/spec/ports/0/nodePort", values + port));
   }
 
-  /// What is set replaces only that; what is empty switches it off.
+  /// A value overrides only its own field, and `null` removes it. An empty `limitRange` disables
+  /// the LimitRange.
   @ParameterizedTest(name = "limitRange: {0}")
   @CsvSource(
       delimiter = '|',
@@ -444,7 +445,7 @@ class ChartTest {
   }
 
   @Test
-  @DisplayName("without a word there is a LimitRange")
+  @DisplayName("a LimitRange is rendered by default")
   void limitRangeByDefault() throws IOException {
     String limits = "/spec/limits/0";
     assertEquals(List.of("500m"), found("LimitRange", limits + "/default/cpu"));
@@ -454,7 +455,7 @@ class ChartTest {
   }
 
   @Test
-  @DisplayName("the ports of probes, container and Service move together")
+  @DisplayName("a changed port applies to the probes, the container and the Service")
   void portsMoveTogether() throws IOException {
     String values =
         "--set=controllerManager.manager.env.metricsPort=:9000,"
@@ -468,7 +469,7 @@ class ChartTest {
   }
 
   @Test
-  @DisplayName("one container without rights")
+  @DisplayName("the operator pod has a single unprivileged container")
   void oneContainerWithoutRights() throws IOException {
     assertEquals(List.of(), found(pod(), pod("/containers/1/name")));
     assertEquals(List.of("true"), found(pod(), pod("/securityContext/runAsNonRoot")));
@@ -478,8 +479,8 @@ class ChartTest {
     assertEquals(List.of("ALL"), found(pod(), security + "/capabilities/drop/0"));
   }
 
-  /// A release that an older chart installed keeps its values (`--reuse-values`): whatever they
-  /// lack has the default of this chart.
+  /// With `--reuse-values`, an upgraded release lacks newer values. The templates take those from
+  /// `files/defaults.yaml`, which must therefore match `values.yaml`.
   @Test
   void valuesOfOlderChartsRender() throws IOException {
     JsonNode values = Helm.tree(Files.readString(Helm.CHART.resolve("values.yaml")));

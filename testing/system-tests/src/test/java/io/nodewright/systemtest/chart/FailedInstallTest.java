@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// An uninstall that nobody asked for, or that no operator can complete, deletes no resource.
+/// Checks that no resources are deleted by the automatic uninstall after a failed `--atomic`
+/// install, or by an uninstall without a running operator.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FailedInstallTest {

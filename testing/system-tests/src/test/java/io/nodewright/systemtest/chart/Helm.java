@@ -11,10 +11,9 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/// Helm at work on the project's chart.
+/// Runs Helm on this project's chart.
 final class Helm {
 
-  /// The chart's folder.
   static final Path CHART = Path.of("../../chart").toAbsolutePath().normalize();
 
   private static final YAMLMapper YAML = new YAMLMapper();
@@ -22,7 +21,7 @@ final class Helm {
   private final Path program;
   private final Path home;
 
-  /// @param home a folder of its own for what it keeps
+  /// @param home the directory for Helm's cache, configuration and data
   Helm(Path home) throws IOException {
     this(home, KubeProgram.HELM);
   }
@@ -33,10 +32,9 @@ final class Helm {
         KubeBinaries.of(System.getenv()).provide(List.of(version)).resolve(version.name());
   }
 
-  /// What a run wrote, and how it ended.
+  /// The exit status and output of a command.
   record Result(int status, String out, String err) {}
 
-  /// Runs it.
   Result run(String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(List.of(arguments));
@@ -55,7 +53,7 @@ final class Helm {
     }
   }
 
-  /// The chart as installed under a name into a namespace, with further arguments.
+  /// Runs `helm template`.
   Result template(String release, String namespace, List<String> arguments) throws IOException {
     List<String> all =
         new ArrayList<>(

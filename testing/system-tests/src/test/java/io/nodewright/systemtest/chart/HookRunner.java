@@ -26,8 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
-/// Does for the chart's hooks what a kubelet would: runs their scripts, as their accounts, on this
-/// computer, and reports how they ended. The Job controller does the rest.
+/// Stands in for a kubelet for the chart's hook pods: runs each script locally with its
+/// ServiceAccount's credentials, and reports the pod's final phase to the Job controller.
 final class HookRunner implements Watcher<Pod>, AutoCloseable {
 
   private final Sandbox sandbox;
@@ -37,8 +37,8 @@ final class HookRunner implements Watcher<Pod>, AutoCloseable {
   private final Map<String, Path> outputs = new ConcurrentSkipListMap<>();
   private final Watch watch;
 
-  /// @param kubectl the folder that has it
-  /// @param home a folder of its own
+  /// @param kubectl the directory that contains kubectl
+  /// @param home a scratch directory for the hooks
   HookRunner(Sandbox sandbox, String namespace, Path kubectl, Path home) throws IOException {
     this.sandbox = sandbox;
     this.kubectl = kubectl;
@@ -52,13 +52,13 @@ final class HookRunner implements Watcher<Pod>, AutoCloseable {
             .watch(this);
   }
 
-  /// What the last hook of that Job said; empty when none ran.
+  /// The output of the Job's most recent pod; empty if none has run.
   String said(String job) throws IOException {
     Path output = outputs.get(job);
     return output == null ? "" : Files.readString(output);
   }
 
-  /// Reports a Deployment's pods as ready, as a kubelet would, and waits until that shows.
+  /// Reports a Deployment's pods as ready, as a kubelet would, and waits until it is available.
   void makeAvailable(String namespace, String deployment) {
     var resource =
         sandbox.client().apps().deployments().inNamespace(namespace).withName(deployment);

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import tools.jackson.databind.JsonNode;
 
-/// The life of a release, by Helm itself: install, upgrades, a rollback and the uninstall, with
-/// hooks that run (contract 08 §13, §17). One after the other on one cluster.
+/// Installs, upgrades, rolls back and uninstalls a release with Helm, running its hooks. The tests
+/// share one cluster and run in order.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -96,7 +96,7 @@ class HooksTest {
 
   @Test
   @Order(1)
-  @DisplayName("an upgrade leaves a Deployment that selects the same")
+  @DisplayName("an upgrade keeps a Deployment whose selector is unchanged")
   void sameSelector() throws IOException {
     String before = deployment().getMetadata().getUid();
     helm("upgrade", Helm.CHART.toString());
@@ -105,7 +105,7 @@ class HooksTest {
 
   @Test
   @Order(2)
-  @DisplayName("an upgrade makes room where the Deployment selects otherwise")
+  @DisplayName("an upgrade replaces a Deployment that has a different selector")
   void otherSelector() throws IOException {
     String before =
         replaced(
@@ -128,7 +128,7 @@ class HooksTest {
 
   @Test
   @Order(3)
-  @DisplayName("an upgrade makes room where the Deployment does not know the webhooks' Service")
+  @DisplayName("an upgrade replaces a Deployment that lacks WEBHOOK_SERVICE_NAME")
   void olderThanTheServiceName() throws IOException {
     Deployment older = deployment();
     older
@@ -162,7 +162,7 @@ class HooksTest {
         Installation.environment(rendered()).get("WEBHOOK_SERVICE_NAME"));
     assertEquals(uid, nodeWright().getMetadata().getUid());
     assertEquals("complete", status());
-    // Admission answers again: a change is taken.
+    // The webhooks work again, so an edit is accepted.
     sandbox.apply(RESOURCES.replace("name: base}", "name: base, labels: {rolled: back}}"));
   }
 
@@ -187,7 +187,7 @@ class HooksTest {
   @Test
   @Order(6)
   @DisplayName(
-      "at its deadline the clean-up fails the uninstall, and says what is held and by whom")
+      "a cleanup timeout fails the uninstall and names the resource and its finalizer")
   void deadline() throws IOException {
     helm("upgrade", Helm.CHART.toString(), "--set=cleanup.jobTimeoutSeconds=20");
     hooks.makeAvailable(NAMESPACE, NAME);
@@ -210,7 +210,7 @@ class HooksTest {
 
   @Test
   @Order(7)
-  @DisplayName("an uninstall removes NodeWrights, then policies, under the hooks' accounts")
+  @DisplayName("an uninstall deletes NodeWrights, then policies, using the hooks' ServiceAccounts")
   void uninstall() throws IOException {
     sandbox
         .client()
@@ -270,9 +270,7 @@ class HooksTest {
         null, sandbox.client().apps().deployments().inNamespace(NAMESPACE).withName(NAME).get());
   }
 
-  /// Puts a Deployment in the place of the one that is there.
-  ///
-  /// @return its UID
+  /// Deletes the Deployment, creates `wanted` instead, and returns its UID.
   private String replaced(Deployment wanted) {
     var deployments = sandbox.client().apps().deployments().inNamespace(NAMESPACE);
     deployments.withName(NAME).delete();
@@ -311,13 +309,12 @@ class HooksTest {
     return all.get(all.size() - 1).path("revision").asString();
   }
 
-  /// The Deployment as it is in the cluster.
+  /// The live Deployment, in the same form as rendered chart objects.
   private List<JsonNode> rendered() {
     return List.of(Helm.tree(sandbox.client().getKubernetesSerialization().asYaml(deployment())));
   }
 
-  /// Helm on the release, which has to succeed; then what calls the webhooks is led to this
-  /// computer.
+  /// Runs a Helm command that must succeed, then points the webhook Service to localhost.
   private void helm(String command, String... arguments) throws IOException {
     Helm.Result result = run(command, arguments);
     assertEquals(0, result.status(), () -> result.out() + result.err() + selectorHook());
@@ -344,7 +341,7 @@ class HooksTest {
     until("the operator is ready again", operator::ready);
   }
 
-  /// As the Deployment in the cluster says.
+  /// Starts an operator process with the environment and ServiceAccount of the live Deployment.
   private OperatorProcess startOperator() throws IOException {
     Map<String, String> environment = new TreeMap<>(Installation.environment(rendered()));
     environment.put("AGENT_IMAGE", Installation.AGENT);

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/// The chart's objects in a sandbox, and an operator that runs as its Deployment says: with that
-/// environment, under that account. What a container engine would add is not there.
+/// The chart's objects applied to a sandbox, and a local operator process with the Deployment's
+/// environment and ServiceAccount.
 final class Installation implements AutoCloseable {
 
   static final String AGENT = "nodewright.local/agent:0.21.0";
@@ -33,9 +33,9 @@ final class Installation implements AutoCloseable {
     this.operator = operator;
   }
 
-  /// Installs it, and waits until the operator is ready.
+  /// Applies the chart, and waits until the operator is ready.
   ///
-  /// @param arguments of Helm, such as `--set=…`
+  /// @param arguments Helm arguments, such as `--set=…`
   static Installation of(Helm helm, Sandbox sandbox, String namespace, List<String> arguments)
       throws IOException {
     String webhooks = OperatorProcess.freeAddress();
@@ -70,15 +70,15 @@ final class Installation implements AutoCloseable {
     }
   }
 
-  /// Pods of the Deployment would wait for an image for ever, and the webhooks' Service cannot
-  /// reach a process of this computer.
+  /// Whether to skip an object: the Deployment's image is not available, and the webhook Service
+  /// cannot reach a local process.
   private static boolean gone(JsonNode object) {
     String kind = object.path("kind").asString();
     return kind.equals("Deployment")
         || (kind.equals("Service") && object.at("/metadata/name").asString().contains("webhook"));
   }
 
-  /// A Service that leads to this computer.
+  /// The manifest of an ExternalName Service that points to localhost.
   static String alias(String namespace, String service) {
     return """
         ---
@@ -90,7 +90,7 @@ final class Installation implements AutoCloseable {
         .formatted(service, namespace);
   }
 
-  /// What the chart's Deployment gives its container.
+  /// The non-empty environment variables of the chart's Deployment.
   static Map<String, String> environment(List<JsonNode> objects) {
     Map<String, String> environment = new TreeMap<>();
     for (JsonNode object : objects) {
@@ -109,12 +109,11 @@ final class Installation implements AutoCloseable {
     return operator;
   }
 
-  /// What its account asked of the API server.
+  /// The API requests of the operator's ServiceAccount.
   AuditLog audit() {
     return AuditLog.of(sandbox, AccountKubeconfig.user(namespace, ACCOUNT));
   }
 
-  /// All that the operator said.
   String log() {
     try {
       return Files.readString(operator.log());
@@ -123,7 +122,7 @@ final class Installation implements AutoCloseable {
     }
   }
 
-  /// Lines of the log at that level.
+  /// The operator's log lines at `level`.
   List<String> lines(String level) {
     return log().lines().filter(line -> line.contains("\"level\":\"" + level + "\"")).toList();
   }

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The operator as the chart installs it: under its account, its grants, with its webhooks. One
-/// rollout with an interrupt, and what it leaves.
+/// Runs a rollout with an interrupt, using the chart's ServiceAccount, RBAC rules and webhooks, and
+/// checks the resulting requests, events and pods.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -49,7 +49,8 @@ class InstalledTest {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final Duration SETTLED = Duration.ofSeconds(5);
 
-  /// Of two nodes and two packages; a stage is told of when it begins and when it ends.
+  /// The expected events for two nodes and two packages. Each stage emits one event when it starts
+  /// and one when it finishes.
   private static final String EVENTS =
       """
       Node Apply/apply Normal x8
@@ -111,7 +112,7 @@ class InstalledTest {
 
   @Test
   @Order(1)
-  @DisplayName("a rollout with webhooks, drain and interrupt needs no right beyond the chart's")
+  @DisplayName("the chart's RBAC rules suffice for a rollout with webhooks, a drain and an interrupt")
   void nothingIsForbidden() {
     assertTrue(installed.audit().count() > 100, "hardly any request was seen");
     assertEquals(List.of(), installed.audit().forbidden());
@@ -122,7 +123,7 @@ class InstalledTest {
   @Test
   @Order(1)
   void logsNoWarningOrError() {
-    // The age of the JDK depends on the machine.
+    // Ignore the warning about an outdated JDK, which depends on the machine.
     assertEquals(
         List.of(),
         installed.lines("warn").stream().filter(line -> !line.contains("RuntimeReport")).toList());
@@ -132,14 +133,14 @@ class InstalledTest {
   @Test
   @Order(1)
   @DisplayName(
-      "each transition has its event once, on node and NodeWright, and there are no others")
+      "each transition emits one event on the node and the NodeWright, and nothing else does")
   void events() {
     assertEquals(EVENTS, toldOfTheFirst);
   }
 
   @Test
   @Order(1)
-  @DisplayName("each package pod has the pull secret and no token of an account")
+  @DisplayName("each package pod has the pull secret and no ServiceAccount token")
   void podsHaveThePullSecret() {
     List<Pod> pods = pods("nodewright");
     assertFalse(pods.isEmpty());
@@ -153,7 +154,7 @@ class InstalledTest {
 
   @Test
   @Order(1)
-  @DisplayName("a stage has the LimitRange's resources, an interrupt those of INTERRUPT_MEMORY")
+  @DisplayName("stages get their resources from the LimitRange, interrupts from INTERRUPT_MEMORY")
   void resourcesAreThoseOfTheNamespace() {
     assertEquals(
         Map.of(
@@ -164,7 +165,7 @@ class InstalledTest {
 
   @Test
   @Order(2)
-  @DisplayName("for longer than the idle interval a finished fleet is neither written nor told of")
+  @DisplayName("a completed rollout causes no writes or logs for longer than the resync interval")
   void quiet() {
     quietFor(Duration.ofSeconds(75));
   }
@@ -172,7 +173,7 @@ class InstalledTest {
   @Test
   @Order(2)
   @Tag("slow")
-  @DisplayName("for ten minutes a finished fleet is neither written nor told of")
+  @DisplayName("a completed rollout causes no writes or logs for ten minutes")
   void quietForTenMinutes() {
     quietFor(Duration.ofMinutes(10));
   }
@@ -189,12 +190,12 @@ class InstalledTest {
     assertEquals(lines, installed.lines("info").size(), installed.log());
   }
 
-  @ParameterizedTest(name = "in namespace {0} it works as in any other")
+  @ParameterizedTest(name = "the operator works the same in namespace {0}")
   @Order(3)
   @ValueSource(strings = {"skyhook", "third"})
   void worksAlike(String namespace) throws IOException {
     remove("nodewright");
-    installed.close(); // there is one operator in a cluster
+    installed.close(); // only one operator may run in a cluster
     try (Installation other =
         Installation.of(helm, sandbox, namespace, List.of("--set=limitRange=null"))) {
       rollOut(namespace, other);
@@ -206,7 +207,7 @@ class InstalledTest {
               "stage", Set.of(""),
               "interrupt", Set.of("cpu 500m to 500m, memory 256Mi to 256Mi")),
           resources(namespace),
-          "O15: without a LimitRange nothing is set");
+          "without a LimitRange, stages have no resources");
       for (Pod pod : pods(namespace)) {
         assertEquals(List.of(), pod.getSpec().getImagePullSecrets());
         assertNoToken(pod);
@@ -215,7 +216,7 @@ class InstalledTest {
     }
   }
 
-  /// Nothing happens where it is gone already.
+  /// Deletes the NodeWright if it exists, and waits until it is gone.
   private void remove(String name) {
     sandbox.client().resources(NodeWright.class).withName(name).delete();
     until(
@@ -258,7 +259,7 @@ class InstalledTest {
         : String.valueOf(stored.getStatus().status());
   }
 
-  /// Events on that NodeWright, or on a node because of it.
+  /// The operator's events that regard the NodeWright or are related to it.
   private List<Event> events(String name) {
     return sandbox.client().events().v1().events().inNamespace("default").list().getItems().stream()
         .filter(event -> Keys.REPORTING_CONTROLLER.equals(event.getReportingController()))
@@ -269,8 +270,8 @@ class InstalledTest {
         .toList();
   }
 
-  /// How often there is each kind of event. On a NodeWright a stage is told of once for all nodes
-  /// that begin or end in the same pass.
+  /// Counts the events of each kind. Stage events on a NodeWright have no count, because one event
+  /// covers all nodes that change in the same reconcile.
   private static String told(List<Event> events) {
     SortedMap<String, Integer> counts = new TreeMap<>();
     for (Event event : events) {
@@ -306,12 +307,12 @@ class InstalledTest {
         pod::toString);
   }
 
-  /// What containers have, by whether they are of a stage or of an interrupt.
+  /// The resources of the package containers, grouped into `stage` and `interrupt`.
   private Map<String, Set<String>> resources(String namespace) {
     Map<String, Set<String>> found = new TreeMap<>();
     for (Pod pod : pods(namespace)) {
       boolean interrupt = pod.getMetadata().getLabels().containsKey(Keys.INTERRUPT);
-      pod.getSpec().getInitContainers().stream() // what comes after them does nothing
+      pod.getSpec().getInitContainers().stream() // the main container does no work
           .map(InstalledTest::resources)
           .forEach(
               each ->

@@ -1,3 +1,3 @@
-/// The chart, rendered by Helm and tried on an API server.
+/// Tests the Helm chart, both rendered and installed on an API server.
 @org.jspecify.annotations.NullMarked
 package io.nodewright.systemtest.chart;

@@ -52,7 +52,7 @@ abstract class BlockedRollout {
   /// Creates the resources. Needs a running operator.
   abstract void start() throws IOException;
 
-  /// Waits until an operator has run into the budgets after `since`. Needs the audit log.
+  /// Waits until an eviction sent after `since` is blocked by the budgets. Needs the audit log.
   abstract void awaitBlocked(Instant since) throws IOException;
 
   /// Deletes the budgets, and checks that no step or reboot was lost or repeated.

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /// A config edit that needs a reboot, under a MaintenancePolicy with two slots.
 ///
-/// When it is blocked, node-0 has finished, node-1 is draining, node-2 has run `config` and owes
-/// its reboot, and node-3 waits for a slot. The package has no interrupt of its own, so only the
+/// When it is blocked, node-0 has finished, node-1 is draining, node-2 has run `config` and has not
+/// rebooted yet, and node-3 waits for a slot. The package has no interrupt of its own, so only the
 /// edit can cause a reboot.
 final class ConfigEditRollout extends BlockedRollout {
   static final String SETTING = "/etc/base-setting";

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// A real control plane with nodes that only pretend, shared by all rows, which run at once.
+/// A real control plane with hollow nodes, shared by the conformance cases, which run concurrently.
 final class RealCluster implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -54,7 +54,7 @@ final class RealCluster implements AutoCloseable {
     runs.remove(job);
   }
 
-  /// Sends a request with a body of its own, which no library has changed.
+  /// Sends a raw request, so that the client library cannot alter the body.
   Answer send(String method, String path, String contentType, String body) {
     var http = client().getHttpClient();
     String server = client().getMasterUrl().toString();

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
-/// The suite that the simulated cluster keeps to says of Kubernetes what is true: here it runs
-/// against the real API server and controllers. All rows at once, since most of them wait.
+/// Runs the simulator's conformance suite against a real API server and controllers, to confirm
+/// that it describes Kubernetes correctly. The cases run concurrently, because they mostly wait.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RealConformanceTest {

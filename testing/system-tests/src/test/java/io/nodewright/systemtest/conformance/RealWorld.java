@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// The real cluster as one row's world.
+/// Gives one conformance case its own node and object names in the shared real cluster.
 final class RealWorld implements JobWorld {
 
   private static final String NAMESPACE = "default";
@@ -28,7 +28,7 @@ final class RealWorld implements JobWorld {
   private final RealCluster cluster;
   private final int number;
 
-  /// @param number of the row, which has node `hollow-<number>`
+  /// @param number the index of the case, which uses the node `hollow-<number>`
   RealWorld(RealCluster cluster, int number) {
     this.cluster = cluster;
     this.number = number;

@@ -1,4 +1,4 @@
-/// The conformance suite of the simulation, against the real control plane.
+/// Runs the simulator's conformance suite against a real control plane.
 @NullMarked
 package io.nodewright.systemtest.conformance;
 

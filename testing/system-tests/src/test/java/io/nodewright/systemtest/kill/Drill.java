@@ -32,13 +32,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A cluster on which scenarios are run, with an operator that can be killed at its writes.
+/// Runs scenarios in a sandbox whose operator can be killed at each of its API writes.
 final class Drill implements AutoCloseable {
 
-  /// The nodes of every run.
   static final List<String> NODES = List.of("node-0", "node-1");
 
-  /// The resource of every run.
   static final String NODE_WRIGHT = "drill";
 
   private static final String AGENT = "nodewright.local/agent:0.21.0";
@@ -46,13 +44,13 @@ final class Drill implements AutoCloseable {
   private static final String LEASE = "3c22c1ae.nvidia.com";
   private static final Duration LOOK = Duration.ofMillis(100);
 
-  /// Without a write for so long, and with nothing left to wait for, a run has ended. Longer than
-  /// the pause between two statuses, and than the delay of node label corrections.
+  /// A step is finished once its expected state is reached and no write has arrived for this long.
+  /// Longer than both the status update interval and the delay of node label corrections.
   private static final Duration QUIET = Duration.ofSeconds(5);
 
   private static final Duration PATIENCE = Duration.ofMinutes(15);
 
-  /// Tells each kill, and what was on its way.
+  /// A log of each kill and the writes that were in flight.
   private static final Path STORY = Path.of("target/kill-drill.txt");
 
   private final TestFolder folder = new TestFolder();
@@ -62,7 +60,6 @@ final class Drill implements AutoCloseable {
   private final OperatorProcess operator;
   private boolean working;
 
-  /// Starts it.
   Drill() throws IOException {
     sandbox =
         Sandbox.start(
@@ -81,9 +78,9 @@ final class Drill implements AutoCloseable {
     }
   }
 
-  /// Runs a scenario without a kill, on nodes that nothing has touched.
+  /// Runs a scenario on clean nodes without killing the operator.
   ///
-  /// @return what it leaves
+  /// @return the final state, as text
   String undisturbed(Scenario scenario) throws IOException, InterruptedException {
     kills.forget();
     tell("scenario: " + scenario);
@@ -98,10 +95,10 @@ final class Drill implements AutoCloseable {
     return left;
   }
 
-  /// Runs a scenario in which the operator is killed at every write that, since the last
-  /// undisturbed run, has not yet killed one before it was sent and one after.
+  /// Runs a scenario, killing the operator at each write that has not yet caused both kinds of kill
+  /// since the last baseline run.
   ///
-  /// @return what it leaves
+  /// @return the final state, as text
   String disturbed(Scenario scenario) throws IOException, InterruptedException {
     for (Scenario.Step step : scenario.before()) {
       run(step);
@@ -133,7 +130,7 @@ final class Drill implements AutoCloseable {
       case Scenario.Asked.Delete _ -> resource().delete();
       case Scenario.Asked.Rerun(String name) -> NODES.forEach(node -> forget(node, name));
     }
-    kills.disturb(); // it may take a moment until the operator has seen what is asked
+    kills.disturb(); // give the operator time to see the change
     Instant end = Instant.now().plus(PATIENCE);
     boolean gone = step.asked() instanceof Scenario.Asked.Delete;
     Deque<String> turns = new ArrayDeque<>(gone ? NODES : List.of());
@@ -157,7 +154,7 @@ final class Drill implements AutoCloseable {
     }
   }
 
-  /// Whether the operator has seen all that there is, and leads; the quiet counts from then on.
+  /// Whether the operator is ready and leads. Resets the idle timer when this becomes true.
   private boolean works() {
     if (!working && kills.leads() && operator.ready()) {
       working = true;
@@ -166,8 +163,8 @@ final class Drill implements AutoCloseable {
     return working;
   }
 
-  /// A dead process holds no lease. That it is dead is known here, where in a cluster its lease has
-  /// to run out: it is taken away as a clean end would have, and nobody waits.
+  /// Restarts the killed operator. Deletes its lease first, so that the test need not wait for it
+  /// to expire.
   private void startAgain() throws IOException {
     proxy.awaitWrites();
     client().leases().inNamespace(OPERATORS).withName(LEASE).delete();
@@ -177,8 +174,8 @@ final class Drill implements AutoCloseable {
     tell("started again");
   }
 
-  /// Takes away what a run has left, so that the next one finds nodes as they were. Of a deleted
-  /// resource nothing stays but records of packages that cannot be uninstalled (02 LF7).
+  /// Resets the cluster and the hosts for the next run. Deleting the NodeWright is not enough:
+  /// nodes keep the state of packages that cannot be uninstalled.
   private void clear() throws IOException, InterruptedException {
     for (String node : NODES) {
       mayGo(node);
@@ -206,14 +203,15 @@ final class Drill implements AutoCloseable {
     }
   }
 
-  /// Lets an uninstall of `slow` end there.
+  /// Lets the uninstall of the package `slow` finish on `node`.
   private void mayGo(String node) throws IOException {
     Path go = sandbox.node(node).file(DrillPackages.MAY_GO);
     Files.createDirectories(go.getParent());
     Files.writeString(go, "");
   }
 
-  /// Somebody else's annotation stays, as every node has some.
+  /// Removes NodeWright's labels and annotations. Keeps one unrelated annotation, because real
+  /// nodes always have some.
   private static Node withoutOurs(Node node) {
     Map<String, String> annotations = new TreeMap<>(Map.of("somebody", "else"));
     annotations.putAll(NullDefaults.map(node.getMetadata().getAnnotations()));
@@ -239,7 +237,7 @@ final class Drill implements AutoCloseable {
     operator.kill();
   }
 
-  /// What both nodes record; says so when they differ.
+  /// The package states on the nodes, or a description of the mismatch if the nodes differ.
   private List<String> records() {
     List<List<String>> all = NODES.stream().map(this::records).distinct().toList();
     return all.size() == 1 ? all.getFirst() : List.of("they differ: " + all);

@@ -8,18 +8,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Packages whose every run leaves a line on its host, so that what ran, in which order and how
-/// often can be read there.
+/// Builds packages whose steps append a line to a file on the host, so that tests can see which
+/// steps ran and in what order.
 final class DrillPackages {
 
-  /// The folder on a host that has a file for each package.
+  /// The host directory with one trace file per package.
   static final String TRACES = "/etc/drill";
 
-  /// All that packages and the agent leave on a host.
+  /// The host directories that the packages and the agent write to.
   static final List<String> LEFT_ON_HOSTS =
       List.of(TRACES, "/etc/skyhook", "/var/lib/skyhook", "/var/log/skyhook");
 
-  /// An uninstall of a package called `slow` waits on its host until there is this file.
+  /// The uninstall step of the package `slow` blocks until this file exists on its host.
   static final String MAY_GO = TRACES + "/go";
 
   private static final List<String> MODES = List.of("apply", "config", "upgrade", "uninstall");
@@ -32,7 +32,7 @@ final class DrillPackages {
     this.folder = folder;
   }
 
-  /// Offers a package of that name and version as an image.
+  /// Adds the package's image to the sandbox.
   DrillPackages offer(String name, String version) throws IOException {
     Path source = folder.resolve("packages").resolve(name + "-" + version);
     Files.createDirectories(source.resolve("skyhook_dir"));
@@ -43,7 +43,6 @@ final class DrillPackages {
     return this;
   }
 
-  /// The image that a NodeWright names.
   static String image(String name) {
     return "nodewright.local/" + name;
   }

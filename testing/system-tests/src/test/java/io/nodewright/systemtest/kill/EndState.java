@@ -20,9 +20,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// All that a run leaves, as lines that are equal for equal ends: records and marks of nodes, what
-/// ran on their hosts in which order, Jobs, ConfigMaps and the resource. Without times, UIDs and
-/// versions, and without what a status says of the last moment only.
+/// Describes the result of a run as comparable text: node state and labels, the steps that ran on
+/// each host, Jobs, ConfigMaps and the NodeWright. Omits timestamps, UIDs, resourceVersions and
+/// transient status fields.
 final class EndState {
 
   private static final String PREFIX = Keys.GROUP + "/";
@@ -36,7 +36,6 @@ final class EndState {
     this.client = sandbox.client();
   }
 
-  /// What there is now.
   static String of(Sandbox sandbox) throws IOException {
     EndState state = new EndState(sandbox);
     for (String node : Drill.NODES) {
@@ -164,7 +163,7 @@ final class EndState {
     return ours;
   }
 
-  /// The first lines in which two ends differ, for people.
+  /// Lists the lines that differ between two final states, for a failure message.
   static String difference(String wanted, String found) {
     SortedSet<String> missing = new TreeSet<>(List.of(wanted.split("\n")));
     SortedSet<String> extra = new TreeSet<>(List.of(found.split("\n")));

@@ -1,11 +1,11 @@
 package io.nodewright.systemtest.kill;
 
-/// What happens to a write on its way.
+/// What the proxy does with a write request.
 enum Fate {
-  /// It goes on to the API server and its answer back.
+  /// Forward the request and return the response.
   PASSES,
-  /// The operator is killed before the API server has it.
+  /// Drop the request before it reaches the API server.
   DIES_BEFORE,
-  /// The operator is killed after it is stored, before the answer.
+  /// Forward the request, but withhold the response until the operator has been killed.
   DIES_AFTER
 }

@@ -1,17 +1,17 @@
 package io.nodewright.systemtest.kill;
 
-/// Says what happens to each write.
+/// Decides which of the operator's writes the proxy forwards.
 interface Judge {
 
-  /// What happens to a write that has just come.
   Fate fate(Write write);
 
-  /// A write that dies after is stored.
+  /// Called when the API server has stored a write whose response is being withheld.
   void stored(Write write);
 
-  /// A write that dies after was refused by the API server: it is none; its answer goes back.
+  /// Called when the API server has rejected a write whose response was to be withheld. The
+  /// response is delivered, because nothing was stored.
   void refused(Write write);
 
-  /// Returns when the operator that sent what is held is dead.
+  /// Blocks until the held request can be dropped, normally because the operator has been killed.
   void awaitDeath() throws InterruptedException;
 }

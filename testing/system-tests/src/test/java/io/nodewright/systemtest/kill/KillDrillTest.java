@@ -17,16 +17,15 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Whatever people ask for ends the same when the operator is killed at each of its writes, once
-/// before the API server has it and once after it is stored and before the answer: the same records
-/// and marks on nodes, the same runs of steps in the same order, the same Jobs and ConfigMaps, the
-/// same status. Steps with real hosts, agent and Job controller.
+/// Checks that each scenario reaches the same final state when the operator is killed at each of
+/// its writes: once before the API server receives it, and once after it is stored but before the
+/// response. Uses sandbox hosts, the real agent and the real Job controller.
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KillDrillTest {
 
-  /// Runs with kills at most. Writes of one list that nobody repeats, since the next operator sees
-  /// that the first of them was done, are killed one after the other, each in two runs.
+  /// The maximum number of runs with kills. A restarted operator may skip the rest of an action
+  /// sequence whose first write succeeded, so each further write in it needs two more runs.
   private static final int ROUNDS = 8;
 
   private static final String BASE = "base: {version: 1.0.0, image: nodewright.local/base%s}";

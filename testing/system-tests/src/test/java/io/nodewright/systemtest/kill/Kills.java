@@ -15,13 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The plan of the kills, and what came of it. A write that comes for the first time kills the
-/// operator before it is sent; when the next operator sends it again, it kills that one after it is
-/// stored; then it passes. Writes that come at one moment, as those on two nodes do, kill one
-/// operator together.
+/// Decides when to kill the operator, and counts the kills.
+///
+/// The first time a write is seen, the operator is killed before it is forwarded. The second time,
+/// it is killed after the write is stored. After that, the write is forwarded normally. Concurrent
+/// writes, such as those to two nodes, share one kill.
 final class Kills implements Judge {
 
-  /// How long a first write waits for others of the same moment.
+  /// How long to collect concurrent writes before a kill.
   private static final Duration MOMENT = Duration.ofMillis(40);
 
   private final Runnable kill;
@@ -41,24 +42,24 @@ final class Kills implements Judge {
   private long lastWrite = System.nanoTime();
   private @Nullable Volley volley;
 
-  /// @param kill kills the operator and returns when it is dead
-  /// @param story told of each death, for people
+  /// @param kill kills the operator and waits for it to exit
+  /// @param story receives a log line for each kill and each write involved
   Kills(Runnable kill, Consumer<String> story) {
     this.kill = kill;
     this.story = story;
   }
 
-  /// Notes each write that passes from now on: all of them have to kill in later runs.
+  /// Starts recording the forwarded writes. Each is expected to cause kills in later runs.
   synchronized void expect() {
     expecting = true;
   }
 
-  /// Begins to kill.
+  /// Enables kills.
   synchronized void arm() {
     armed = true;
   }
 
-  /// Begins a new plan: no write has killed yet.
+  /// Clears all recorded writes and counters, for a new scenario.
   synchronized void forget() {
     deaths.clear();
     expected.clear();
@@ -69,46 +70,45 @@ final class Kills implements Judge {
     kills = 0;
   }
 
-  /// Whether the operator is dead, or is being killed.
+  /// Whether the operator is dead or being killed.
   synchronized boolean deadly() {
     return down;
   }
 
-  /// Lets everything pass.
+  /// Disables kills and recording.
   synchronized void disarm() {
     armed = false;
     expecting = false;
   }
 
-  /// Whether an operator died within `bound`.
+  /// Waits up to `bound` for a kill, and returns whether one happened.
   boolean died(Duration bound) throws InterruptedException {
     return dead.poll(bound.toMillis(), TimeUnit.MILLISECONDS) != null;
   }
 
-  /// The next operator is about to start.
+  /// Call before restarting the operator.
   synchronized void next() {
     down = false;
     leads = false;
   }
 
-  /// Whether the operator that runs has the lease.
+  /// Whether the running operator has written to the lease, which means that it leads.
   synchronized boolean leads() {
     return leads && !down;
   }
 
-  /// Begins to count the quiet anew.
   synchronized void disturb() {
     lastWrite = System.nanoTime();
   }
 
-  /// How long no write has come.
+  /// The time since the last write or timer reset.
   synchronized Duration quiet() {
     return Duration.ofNanos(System.nanoTime() - lastWrite);
   }
 
-  /// Writes of the run without kills that have not died in both ways, each with the ways that it
-  /// did. Published statuses kill like all others, but which of them there are depends on which
-  /// node is first. A write that the API server refuses has no moment after it.
+  /// The writes of the baseline run that have not caused both kinds of kill, each with the kinds
+  /// that it did cause. Excludes status updates, which depend on which node is faster, and writes
+  /// that the API server rejects.
   synchronized List<String> survivors() {
     List<String> survivors = new ArrayList<>();
     for (String write : expected) {
@@ -120,8 +120,8 @@ final class Kills implements Judge {
     return survivors;
   }
 
-  /// How many survivors there may be, a tenth of what is expected: a few writes are sent only while
-  /// one node is ahead of the other, and with kills it need not be.
+  /// How many writes may go without both kinds of kill: a tenth of those expected. A few are sent
+  /// only while one node is ahead of the other, which kills can change.
   synchronized int allowance() {
     return (int) expected.stream().filter(write -> !published(write)).count() / 10;
   }
@@ -130,12 +130,12 @@ final class Kills implements Judge {
     return write.startsWith("PATCH /apis/") && write.contains("/status ");
   }
 
-  /// How many operators were killed.
+  /// The number of kills so far.
   synchronized int count() {
     return kills;
   }
 
-  /// Figures for people.
+  /// A one-line summary for the test output.
   synchronized String report() {
     return "%d distinct writes, %d of them in the run without kills; killed before %d, after %d, in %d kills; %d writes passed, beside %d to leases and events"
         .formatted(
@@ -157,7 +157,7 @@ final class Kills implements Judge {
     }
     lastWrite = System.nanoTime();
     if (down) {
-      return Fate.DIES_BEFORE; // on its way while its operator died
+      return Fate.DIES_BEFORE; // the write was in flight when the operator was killed
     }
     Fate fate = armed ? fateOfNext(write) : Fate.PASSES;
     if (fate == Fate.PASSES) {
@@ -256,7 +256,7 @@ final class Kills implements Judge {
     }
   }
 
-  /// The writes of one moment.
+  /// Concurrent writes that share one kill.
   private static final class Volley {
     private final CountDownLatch over = new CountDownLatch(1);
     private int unanswered;

@@ -5,30 +5,30 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 
-/// Lets all writes pass, or none: one that comes while the way is cut is held until it is whole
-/// again, and then lost.
+/// Simulates a network partition for writes. A write sent during the partition hangs until it
+/// heals, and is then dropped.
 final class Partition implements Judge {
 
   private final List<Attempt> attempts = new CopyOnWriteArrayList<>();
   private final CountDownLatch healed = new CountDownLatch(1);
   private volatile boolean cut;
 
-  /// A write that came.
+  /// A write that reached the proxy.
   ///
-  /// @param nanos when, by the monotonic clock
+  /// @param nanos the arrival time, from `System.nanoTime()`
   record Attempt(long nanos, Write write, boolean passed) {
 
-    /// Whether it renews or takes the lease.
+    /// Whether the write acquires or renews the lease.
     boolean ofLease() {
       return write.path().contains("/leases");
     }
 
-    /// Whether it is work, and not about the operator itself. Events are work here.
+    /// Whether the write is neither a lease update nor a token or access review. Includes events.
     boolean ofWork() {
       return !ofLease() && !write.path().endsWith("reviews");
     }
 
-    /// How long after another moment it came.
+    /// The time from `then`, a `System.nanoTime()` value, to this write.
     Duration after(long then) {
       return Duration.ofNanos(nanos - then);
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A leader whose writes do not arrive any more, while it still sees all that happens.
+/// Tests a leader whose writes are blocked while its reads and watches still work.
 @Tag("sandbox")
 class PartitionTest {
 
@@ -33,7 +33,7 @@ class PartitionTest {
   private static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
   private static final Duration REQUEST = Duration.ofSeconds(4);
 
-  /// From the moment that the fence is asked until the proxy has read the request.
+  /// The allowed delay between the operator's write fence check and the request reaching the proxy.
   private static final Duration ON_ITS_WAY = Duration.ofMillis(500);
 
   private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -71,7 +71,7 @@ class PartitionTest {
 
   @Test
   @DisplayName(
-      "a leader that cannot renew begins no write after its deadline, and none when it is back")
+      "a leader that cannot renew its lease stops writing, even after the partition heals")
   void fenced() throws IOException {
     Path kubeconfig = Files.writeString(folder.resolve("proxied-kubeconfig"), proxy.kubeconfig());
     try (OperatorProcess old =
@@ -92,7 +92,7 @@ class PartitionTest {
         long back = System.nanoTime();
         partition.heal();
         until("the first one is ready", old::ready);
-        // It sees this, and leaves it to the one that leads.
+        // The old leader sees this NodeWright, but must leave it to the new leader.
         sandbox.apply(NODE_WRIGHT.replace("name: fleet", "name: second"));
         until("the next one has finished that too", () -> status("second").equals("complete"));
         List<Partition.Attempt> late =
@@ -101,7 +101,7 @@ class PartitionTest {
                 .toList();
         assertEquals(List.of(), late);
         assertTrue(holder().startsWith("next_"), holder());
-        // Both NodeWrights have the same package: each of its containers runs once for each.
+        // Both NodeWrights have the same package, so each container runs twice.
         counts.all().forEach((step, runs) -> assertEquals(2, runs, step));
         assertEquals(0, counts.all().size() % NODES, () -> "lost: " + counts.all());
       }
@@ -123,7 +123,7 @@ class PartitionTest {
         "last renewal, then the last write %d ms later, and another leader %d ms later%n",
         last.toMillis(), Duration.ofNanos(taken - renewed).toMillis());
     assertTrue(last.compareTo(RENEW_DEADLINE.plus(ON_ITS_WAY)) < 0, () -> "began after " + last);
-    // What began last has ended before another one leads.
+    // The old leader's last request must have timed out before the new leader took over.
     assertTrue(
         Duration.ofNanos(taken - renewed).compareTo(RENEW_DEADLINE.plus(REQUEST)) > 0,
         "the lease was taken too early");

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// An HTTP request as it came.
+/// A raw HTTP request received by the proxy.
 final class ProxiedRequest {
 
   private static final List<String> OF_THE_CONNECTION =
@@ -28,9 +28,9 @@ final class ProxiedRequest {
     this.body = body;
   }
 
-  /// Reads the request that a connection begins with.
+  /// Reads the first request of a connection.
   ///
-  /// @throws IOException when there is none
+  /// @throws IOException if the connection closes without one
   static ProxiedRequest read(InputStream from) throws IOException {
     List<String> lines = new ArrayList<>();
     for (String line = line(from); !line.isEmpty(); line = line(from)) {
@@ -70,7 +70,8 @@ final class ProxiedRequest {
     return new String(body, StandardCharsets.UTF_8);
   }
 
-  /// Sends it on. The answer's end is the connection's end, but for a WebSocket.
+  /// Forwards the request. Except for a WebSocket, adds `Connection: close`, so that the response
+  /// ends with the connection.
   void send(OutputStream to, String host) throws IOException {
     boolean webSocket =
         headers.stream().anyMatch(h -> h.toLowerCase(Locale.ROOT).equals("upgrade: websocket"));

@@ -2,11 +2,10 @@ package io.nodewright.systemtest.kill;
 
 import java.util.List;
 
-/// Something that people ask for, and where it ends.
+/// A user action and its expected result.
 ///
-/// @param name for people
-/// @param before what is done before, without kills
-/// @param step what is done while the operator is killed
+/// @param before setup steps, run without kills
+/// @param step the step during which the operator is killed
 record Scenario(String name, List<Step> before, Step step) {
 
   @Override
@@ -14,22 +13,20 @@ record Scenario(String name, List<Step> before, Step step) {
     return name;
   }
 
-  /// Something that people do, and what each node records in the end.
+  /// A user action, and the state that each node must reach.
   ///
-  /// @param asked what they do
-  /// @param records members as `package|version stage state`, by name
+  /// @param records entries as `package|version stage state`, sorted by package
   record Step(Asked asked, List<String> records) {}
 
-  /// What people do.
   sealed interface Asked {
-    /// They apply the resource with these packages, in the YAML of a spec.
+    /// Applies the NodeWright with these packages, given as YAML.
     record Apply(String packages) implements Asked {}
 
-    /// They delete the resource, and it goes. Package `slow` goes from one node after the other, so
-    /// that it is the same node in every run that is ahead.
+    /// Deletes the NodeWright. The package `slow` is uninstalled one node at a time, so that the
+    /// order is the same in every run.
     record Delete() implements Asked {}
 
-    /// They run a package again, by the CLI: its members go from the record (02 §4.15).
+    /// Reruns a package as the CLI does, by removing its entries from the node state.
     record Rerun(String name) implements Asked {}
   }
 }

@@ -8,25 +8,22 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// One request of the operator that changes something.
+/// A mutating API request from the operator.
 ///
-/// @param method the HTTP method
-/// @param path the path without the query
-/// @param body the body; empty for a deletion
+/// @param path the URL path, without the query
 record Write(String method, String path, String body) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
-  /// Whether it is about the operator itself and not about its work: leases are renewed for ever,
-  /// events tell of work and are no part of it, and a review of what one may do stores nothing.
+  /// Whether the write is incidental to the rollout: a lease update, an event or an access review.
   boolean besides() {
     return path.contains("/leases")
         || path.contains("/events")
         || path.endsWith("/selfsubjectaccessreviews");
   }
 
-  /// What it does to which object, equal when the same is sent again by another process. Times,
-  /// UIDs and versions differ then, and so does how a status counts what goes on.
+  /// A key that is equal when a restarted operator sends the same write again. Omits timestamps,
+  /// UIDs, resourceVersions and transient status fields.
   String identity() {
     if (method.equals("DELETE")) {
       return method + " " + path;
@@ -38,7 +35,7 @@ record Write(String method, String path, String body) {
     return method + " " + path + " " + constant(sent.isArray() ? changes(sent) : sent.toString());
   }
 
-  /// A JSON Patch without the tests of what it was decided on.
+  /// The operations of a JSON Patch, without its `test` preconditions.
   private String changes(JsonNode operations) {
     List<String> changes = new ArrayList<>();
     for (JsonNode operation : operations) {
@@ -52,7 +49,7 @@ record Write(String method, String path, String body) {
     return String.join(", ", changes);
   }
 
-  /// What a status says as a whole, and what the operator reads back from it.
+  /// The overall status, and the status fields that the operator reads back later.
   private static String memory(JsonNode status) {
     Map<String, String> told = new TreeMap<>();
     told.put("status", status.at("/status").asString(""));

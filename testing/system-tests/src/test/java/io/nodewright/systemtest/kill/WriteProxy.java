@@ -16,9 +16,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import javax.net.SocketFactory;
 
-/// Stands between the operator and the API server. All passes as it is, watches too, but what
-/// writes is shown to a [Judge] first. Each request gets a connection of its own, so that what a
-/// dead operator has sent lives no longer than its request.
+/// An HTTP proxy between the operator and the API server. Reads and watches are forwarded
+/// unchanged; a [Judge] decides what happens to each write. Each request uses its own connection,
+/// so nothing from a killed operator outlives its request.
 final class WriteProxy implements Closeable {
 
   private static final List<String> READS = List.of("GET", "HEAD", "OPTIONS");
@@ -30,7 +30,7 @@ final class WriteProxy implements Closeable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Phaser writesOnTheirWay = new Phaser(1);
 
-  /// @param apiServer the administrator's settings for the API server
+  /// @param apiServer the admin client configuration
   WriteProxy(Config apiServer, Judge judge) throws IOException {
     this.server = URI.create(apiServer.getMasterUrl());
     this.judge = judge;
@@ -43,8 +43,8 @@ final class WriteProxy implements Closeable {
     threads.execute(this::accept);
   }
 
-  /// A kubeconfig whose API server is this proxy; it knows the administrator's keys, so none are
-  /// needed.
+  /// A kubeconfig that points to this proxy. It needs no credentials, because the proxy
+  /// authenticates as the admin.
   String kubeconfig() {
     return """
         apiVersion: v1
@@ -75,7 +75,7 @@ final class WriteProxy implements Closeable {
         threads.execute(() -> serve(client));
       }
     } catch (IOException e) {
-      // closed
+      // The proxy was closed.
     }
   }
 
@@ -89,7 +89,7 @@ final class WriteProxy implements Closeable {
         write(request, client);
       }
     } catch (IOException e) {
-      // One side has gone; so does the other.
+      // One side disconnected; the other is closed too.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -124,7 +124,8 @@ final class WriteProxy implements Closeable {
     }
   }
 
-  /// Passes bytes both ways until one side ends: answers, streams and WebSockets alike.
+  /// Copies bytes in both directions until one side closes. Works for plain responses, watches and
+  /// WebSockets.
   private void relay(ProxiedRequest request, Socket client) throws IOException {
     try (Socket api = connect()) {
       request.send(api.getOutputStream(), server.getAuthority());
@@ -133,12 +134,12 @@ final class WriteProxy implements Closeable {
     }
   }
 
-  /// Ends the other side when this one has ended, as a dead operator's does.
+  /// Copies until `from` closes, as when the operator is killed, and then closes `to`.
   private static void pump(Socket from, Socket to) {
     try (to) {
       from.getInputStream().transferTo(to.getOutputStream());
     } catch (IOException e) {
-      // ended
+      // One side disconnected.
     }
   }
 

@@ -1,7 +1,7 @@
-/// The operator is killed at each of its writes in turn, once before the API server has the write
-/// and once after it is stored and before the answer (design rule: the operator may be killed
-/// between any two writes). [WriteProxy] stands between the two and shows each write to [Kills],
-/// which says when; [Drill] starts the operator again and watches a [Scenario] to its end.
+/// Checks that the operator can be killed between any two writes. It is killed at each write in
+/// turn: once before the API server receives it, and once after it is stored but before the
+/// response. [WriteProxy] intercepts the writes, [Kills] decides when to kill, and [Drill] restarts
+/// the operator and runs a [Scenario] to completion.
 @NullMarked
 package io.nodewright.systemtest.kill;
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/// The chart's alerts, judged by Prometheus: each fires when it should, not before, and not for
-/// what is none of its business. Its program takes minutes to build: what needs it is slow.
+/// Uses promtool to check that each of the chart's alerts fires when it should and not otherwise.
+/// Tests that need promtool are tagged slow, because it takes minutes to build.
 class AlertsTest {
 
   private static final Path PROJECT = Path.of(System.getProperty("project.root", "../.."));
@@ -38,7 +38,8 @@ class AlertsTest {
     folder.close();
   }
 
-  /// An alert, a series at its beginning, what follows, and when it is looked at: it fires or not.
+  /// Each case has an alert, an input series, its values, the evaluation time, and whether the
+  /// alert fires.
   static Stream<Arguments> moments() {
     String nodes = "nodewright_node_status_count{nodewright_name=\"tuning\",status=\"%s\"}";
     String whole = "nodewright_status{nodewright_name=\"tuning\",status=\"%s\"}";
@@ -113,7 +114,7 @@ class AlertsTest {
   }
 
   @Test
-  @DisplayName("every alert is seen to fire and not to fire, and has its paragraph in the runbook")
+  @DisplayName("every alert has a firing case, a non-firing case and a runbook section")
   void allAlertsAreTested() throws IOException {
     List<String> tested =
         moments().map(row -> row.get()[0] + " " + row.get()[4]).distinct().toList();
@@ -132,7 +133,7 @@ class AlertsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("promtool takes the alerts as they are")
+  @DisplayName("promtool accepts the alerting rules")
   void rulesAreTaken() throws IOException {
     Promtool.Verdict verdict = new Promtool().checkRules(ALERTS);
 
@@ -142,8 +143,8 @@ class AlertsTest {
 
   private void assertFires(String alert, List<String> series, String after, boolean fires)
       throws IOException {
-    // Without labels and annotations any alert of that name is meant: they are asked for as they
-    // come, by a query on ALERTS.
+    // Query ALERTS instead of using alert_rule_test, which would also compare labels and
+    // annotations.
     StringBuilder test = new StringBuilder();
     test.append("rule_files: [").append(ALERTS.toAbsolutePath()).append("]\n");
     test.append("evaluation_interval: 1m\ntests:\n  - interval: 1m\n    input_series:\n");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A large rollout on hollow nodes (contract 08 §14). Takes half an hour on two cores.
+/// Measures a large rollout on hollow nodes. Takes half an hour on two cores.
 @Tag("sandbox")
 @Tag("slow")
 class LoadTest {
@@ -29,10 +29,10 @@ class LoadTest {
   private static final Duration PATIENCE = Duration.ofMinutes(60);
   private static final Path FIGURES = Path.of("target/load.txt");
 
-  /// What the chart gives 1,000 nodes with four packages: 0.8·N·f with f = 0.4·P, in MiB.
+  /// The limit for the operator's peak resident memory, in MiB.
   private static final double LIMIT = 0.8 * NODES * 0.4 * PACKAGES;
 
-  /// The share of the limit that the images give the heap; wins over what the sandbox sets.
+  /// The heap size, which overrides the sandbox's default.
   private static final String HEAP = "-Xmx%dm".formatted((int) (0.65 * LIMIT));
 
   private static final String NODE_WRIGHT =
@@ -49,7 +49,7 @@ class LoadTest {
       """;
 
   @Test
-  @DisplayName("1,000 nodes with four packages: the memory stays within the chart's limit")
+  @DisplayName("a rollout of four packages on 1,000 nodes stays below 1,280 MiB of memory")
   void load() throws Exception {
     try (TestFolder folder = new TestFolder();
         Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder.path()).withHollowNodes(NODES))) {
@@ -83,7 +83,8 @@ class LoadTest {
     }
   }
 
-  /// The nodes share theirs, and with it the hundred requests that one connection takes at a time.
+  /// The hollow nodes' heartbeats share the sandbox's client, and a connection allows only 100
+  /// concurrent requests.
   private static KubernetesClient ownClient(Sandbox sandbox) {
     return new KubernetesClientBuilder().withConfig(sandbox.client().getConfiguration()).build();
   }
@@ -102,7 +103,7 @@ class LoadTest {
         .orElseThrow(() -> new AssertionError(series + " is not in\n" + scrape));
   }
 
-  /// The most that a process ever had in memory.
+  /// The peak resident memory of a process, in MiB.
   private static double mebibytes(long pid) throws IOException {
     return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
         .filter(line -> line.startsWith("VmHWM:"))

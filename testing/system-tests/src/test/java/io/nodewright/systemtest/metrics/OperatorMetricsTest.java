@@ -20,13 +20,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Real reviews of real tokens, and series of a real process (contract 08 §9).
+/// Scrapes a real operator process, with tokens that a real API server authenticates and
+/// authorizes.
 @Tag("sandbox")
 class OperatorMetricsTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /// A remark on the ending of a gauge's name.
+  /// promtool's warning about gauges whose names end in `_count`, which upstream's metric names do.
   private static final Pattern SUFFIX =
       Pattern.compile(
           "(nodewright|skyhook)_\\w+_count non-histogram and non-summary metrics should not have"
@@ -52,7 +53,7 @@ class OperatorMetricsTest {
   }
 
   @Test
-  @DisplayName("an account reads once its role is bound, and sees a NodeWright come and go")
+  @DisplayName("scraping requires the reader role, and a NodeWright's series come and go with it")
   void scraped() throws Exception {
     sandbox.installCrds();
     String token = Reader.token(sandbox);
@@ -66,7 +67,7 @@ class OperatorMetricsTest {
       assertEquals(403, scraper.scrape(token).status());
 
       sandbox.apply(Reader.ROLE);
-      until("the refusal is forgotten", () -> scraper.scrape(token).status() == 200);
+      until("the cached denial expires", () -> scraper.scrape(token).status() == 200);
       until(
           "it leads",
           () ->
@@ -94,10 +95,10 @@ class OperatorMetricsTest {
     }
   }
 
-  /// Slow, since its judge takes minutes to build.
+  /// Slow, because promtool takes minutes to build.
   @Test
   @Tag("slow")
-  @DisplayName("Prometheus reads a scrape, and finds fault with nothing but the original's names")
+  @DisplayName("promtool accepts a scrape, except for the metric names inherited from upstream")
   void acceptable() throws Exception {
     sandbox.installCrds();
     sandbox.apply(IDLE);

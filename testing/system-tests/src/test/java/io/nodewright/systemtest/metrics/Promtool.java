@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Prometheus' own judge of metrics and rules.
+/// Runs `promtool`, the Prometheus tool that validates metrics and rules.
 final class Promtool {
 
   private final Path program;
@@ -21,20 +21,17 @@ final class Promtool {
             .resolve(KubeProgram.PROMTOOL.name());
   }
 
-  /// How it ended, and all that it said.
+  /// The exit status and the combined stdout and stderr.
   record Verdict(int status, String said) {}
 
-  /// Looks at the text of a scrape.
   Verdict checkMetrics(String scrape) throws IOException {
     return run(scrape, List.of("check", "metrics"));
   }
 
-  /// Looks at a file of rules.
   Verdict checkRules(Path rules) throws IOException {
     return run("", List.of("check", "rules", rules.toString()));
   }
 
-  /// Runs a file of tests of rules.
   Verdict testRules(Path tests) throws IOException {
     return run("", List.of("test", "rules", tests.toString()));
   }

@@ -5,10 +5,10 @@ import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.sandbox.Sandbox;
 
-/// The account of a monitoring system.
+/// The ServiceAccount of a monitoring system that scrapes the operator.
 public final class Reader {
 
-  /// What the chart's reader role allows, for that account.
+  /// Grants the ServiceAccount the same access as the chart's metrics reader role.
   static final String ROLE =
       """
       apiVersion: rbac.authorization.k8s.io/v1
@@ -25,7 +25,7 @@ public final class Reader {
 
   private Reader() {}
 
-  /// Makes the account, which may do nothing without the role, and gives its token.
+  /// Creates the ServiceAccount, without binding the role, and returns a token for it.
   public static String token(Sandbox sandbox) {
     sandbox.createNamespace("monitoring");
     KubernetesClient client = sandbox.client();

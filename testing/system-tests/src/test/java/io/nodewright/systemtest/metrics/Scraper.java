@@ -22,7 +22,7 @@ public final class Scraper implements AutoCloseable {
   private final HttpClient client;
   private final String address;
 
-  /// @param address host and port
+  /// @param address as `host:port`
   public Scraper(String address) throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(null, new TrustManager[] {new TrustsAnyone()}, new SecureRandom());
@@ -30,7 +30,7 @@ public final class Scraper implements AutoCloseable {
     this.address = address;
   }
 
-  /// What was answered; status 0 while nobody listens.
+  /// An HTTP response; status 0 if the connection was refused.
   public record Answer(int status, String body) {
 
     boolean tells(String series) {
@@ -38,7 +38,7 @@ public final class Scraper implements AutoCloseable {
     }
   }
 
-  /// Reads with a token, or with none where it is empty.
+  /// Requests `/metrics`; an empty `token` sends no credentials.
   public Answer scrape(String token) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("https://" + address + "/metrics"))

@@ -1,4 +1,4 @@
-/// The metrics of an operator beside a real API server, which says who may read them.
+/// Tests the operator's metrics, their authorization and the chart's alerts.
 @NullMarked
 package io.nodewright.systemtest.metrics;
 

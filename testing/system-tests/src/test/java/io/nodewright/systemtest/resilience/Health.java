@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 
-/// What a kubelet and a user see of the operator.
+/// Checks the operator's liveness and a rollout's completion from outside the process.
 final class Health {
 
   private Health() {}

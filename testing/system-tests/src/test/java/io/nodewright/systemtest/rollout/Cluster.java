@@ -36,9 +36,9 @@ final class Cluster implements AutoCloseable {
   private final Sandbox sandbox;
   private final OperatorProcess operator;
 
-  /// Starts it.
+  /// Starts the sandbox and the operator.
   ///
-  /// @param settings of the operator, beside the usual ones
+  /// @param settings additional environment variables for the operator
   Cluster(UnaryOperator<SandboxOptions> options, Map<String, String> settings) throws IOException {
     sandbox = Sandbox.start(options.apply(SandboxOptions.in(folder.path())));
     sandbox.installCrds();
@@ -46,7 +46,7 @@ final class Cluster implements AutoCloseable {
     operator = OperatorProcess.start(sandbox, AGENT, settings);
   }
 
-  /// The project's folder.
+  /// The root of the checkout.
   static Path project() {
     return Path.of(System.getProperty("project.root", "../.."));
   }
@@ -63,7 +63,7 @@ final class Cluster implements AutoCloseable {
     return sandbox.client();
   }
 
-  /// Offers a sample package as an image.
+  /// Adds a package from `samples/packages` as an image.
   Cluster sample(String name, String version) throws IOException {
     sandbox
         .images()
@@ -73,14 +73,13 @@ final class Cluster implements AutoCloseable {
     return this;
   }
 
-  /// Offers a package that consists of `config.json` and steps.
+  /// Adds a package image with version 1.0.0.
   ///
-  /// @param files content by path below the package's folder
+  /// @param files the content by path, relative to the package directory
   Cluster image(String name, Map<String, String> files) throws IOException {
     return image(name, "1.0.0", files);
   }
 
-  /// The same as another version.
   Cluster image(String name, String version, Map<String, String> files) throws IOException {
     Path source = folder.resolve("packages").resolve(name + "-" + version);
     for (Map.Entry<String, String> file : files.entrySet()) {
@@ -118,13 +117,11 @@ final class Cluster implements AutoCloseable {
         .findFirst();
   }
 
-  /// Waits until the NodeWright has that status.
   Cluster await(String nodeWright, Status wanted) {
     until(nodeWright + " is " + wanted.word(), () -> status(nodeWright).status() == wanted);
     return this;
   }
 
-  /// Waits until the node has that status for the NodeWright.
   Cluster awaitNode(String nodeWright, String node, Status wanted) {
     until(
         node + " is " + wanted.word() + " for " + nodeWright,
@@ -132,7 +129,8 @@ final class Cluster implements AutoCloseable {
     return this;
   }
 
-  /// Waits for something; when it does not come, it tells what is there and the operator's log.
+  /// Waits for a condition. On timeout, fails with the cluster's unfinished work and the end of the
+  /// operator's log.
   void until(String what, BooleanSupplier holds) {
     try {
       Await.until(what, PATIENCE, () -> answered(holds));
@@ -146,11 +144,11 @@ final class Cluster implements AutoCloseable {
     try {
       return holds.getAsBoolean();
     } catch (KubernetesClientException e) {
-      return false; // the API server is away; asked again soon
+      return false; // the API server is unavailable; poll again
     }
   }
 
-  /// Notes of events with that reason on that object.
+  /// The messages of the events with this reason on the given object.
   List<String> notes(String kind, String name, String reason) {
     return client().events().v1().events().inNamespace("default").list().getItems().stream()
         .filter(event -> event.getReason().equals(reason))

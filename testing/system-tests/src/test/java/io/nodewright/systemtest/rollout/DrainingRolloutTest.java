@@ -18,18 +18,18 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A reboot of every node of a cluster that serves: the workload is never below its budget, each
-/// Pod has its grace, and every cordon that was not ours is still there.
+/// Reboots every node under a running workload. Checks that its PodDisruptionBudget is respected,
+/// each pod gets its grace period, and cordons set by others remain.
 @Tag("sandbox")
 @Tag("slow")
 class DrainingRolloutTest {
   private static final int NODES = 20;
   private static final int REPLICAS = 40;
 
-  /// What a budget of `maxUnavailable: 10%` leaves of them.
+  /// The number of replicas that `maxUnavailable: 10%` keeps available.
   private static final int LEAST = 36;
 
-  /// What a budget of 20 % of the nodes allows.
+  /// The number of nodes that an interruption budget of 20% allows at once.
   private static final int AT_ONCE = 4;
 
   private static final String FOREIGN = "node-7";
@@ -47,7 +47,7 @@ class DrainingRolloutTest {
       """;
 
   @Test
-  @DisplayName("twenty nodes reboot under a workload that never falls below its budget")
+  @DisplayName("twenty nodes reboot without violating a workload's PodDisruptionBudget")
   void twentyNodesRebootUnderAWorkload() throws IOException {
     try (Cluster cluster =
         new Cluster(options -> options.withNodes(NODES).withWorkloads(), Map.of())) {

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// All sample packages on a node of the sandbox, by the resource that `./nodewright e2e` takes to a
-/// real one.
+/// Installs all sample packages on a sandbox node, with the NodeWright that `./nodewright e2e` uses
+/// on a real node.
 @Tag("sandbox")
 class EverySampleTest {
   private static final String NAME = "every-sample";
@@ -34,7 +34,7 @@ class EverySampleTest {
           "sysctl-lite", "2.0.0",
           "systemd-dropin", "1.0.0");
 
-  /// What the packages lay on a host.
+  /// The files that the packages install.
   private static final List<String> LAID =
       List.of(
           "etc/containerd/conf.d/90-nodewright-runtime.toml",

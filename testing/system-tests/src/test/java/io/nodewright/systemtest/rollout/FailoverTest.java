@@ -20,16 +20,16 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Two replicas, of which the one that leads is ended again and again during a rollout (contract 08
-/// §5), on hollow nodes, which count how often each container of each stage ran.
+/// Repeatedly stops the leader of two replicas during a rollout. Hollow nodes count each container
+/// run, to detect lost or repeated stages.
 @Tag("sandbox")
 class FailoverTest {
 
-  /// What a stopped replica may take to hand over, in time of its own; the lease is tried every 2
+  /// The time allowed for a handover after SIGTERM. The standby tries to acquire the lease every 2
   /// s.
   private static final Duration HAND_OVER = Duration.ofSeconds(3);
 
-  /// What a killed one may take: its lease runs out.
+  /// The time allowed for a takeover after SIGKILL, when the lease must expire first.
   private static final Duration TAKE_OVER = Duration.ofSeconds(30);
 
   private static final Duration LONG = Duration.ofSeconds(60);
@@ -49,21 +49,21 @@ class FailoverTest {
 
   @Test
   @DisplayName(
-      "killed once and replaced once during a rollout: work moves, no stage is lost or doubled")
+      "no stage is lost or repeated when the leader is terminated once and killed once")
   void killedAndReplaced() throws IOException {
     drill(10, 2, 3);
   }
 
   @Test
   @Tag("slow")
-  @DisplayName("ended twenty times during a rollout of fifty nodes: no stage is lost or doubled")
+  @DisplayName("no stage is lost or repeated across twenty failovers in a fifty-node rollout")
   void endedTwentyTimes() throws IOException {
     drill(50, 20, 2);
   }
 
   @Test
   @Tag("slow")
-  @DisplayName("an API server that is away for a minute ends no process and loses no stage")
+  @DisplayName("a one-minute API server outage stops no replica and loses no stage")
   void outageOfAMinute() throws IOException {
     StepCounts counts = new StepCounts(Duration.ofMillis(300));
     try (Replicas replicas = new Replicas(10, counts)) {
@@ -73,7 +73,7 @@ class FailoverTest {
 
       replicas.sandbox().stopApiServer();
       Instant back = Instant.now().plus(LONG);
-      Await.until("it was away for long", LONG.multipliedBy(2), () -> Instant.now().isAfter(back));
+      Await.until("the outage is over", LONG.multipliedBy(2), () -> Instant.now().isAfter(back));
       replicas.sandbox().startApiServer();
 
       awaitComplete(replicas);
@@ -83,7 +83,7 @@ class FailoverTest {
     }
   }
 
-  /// Ends the leader again and again, by turns with SIGTERM and SIGKILL, and starts it again.
+  /// Repeatedly stops and restarts the leader, alternating between SIGTERM and SIGKILL.
   private static void drill(int nodes, int times, int budget) throws IOException {
     StepCounts counts = new StepCounts(Duration.ofMillis(300));
     List<Duration> handOvers = new ArrayList<>();
@@ -115,7 +115,7 @@ class FailoverTest {
               .getItems()
               .size(),
           "one Job for each node, package and stage");
-      assertEquals(times, atWork, "the rollout was over before the last end");
+      assertEquals(times, atWork, "the rollout finished before the last failover");
       assertTrue(
           handOvers.stream().allMatch(each -> each.compareTo(HAND_OVER) < 0),
           () -> "hand-overs " + handOvers + "\n" + replicas.logs());
@@ -125,7 +125,7 @@ class FailoverTest {
     }
   }
 
-  /// @return how long nobody led
+  /// Stops and restarts the leader, and returns how long there was no leader.
   private static Duration end(Replicas replicas, boolean clean) throws IOException {
     replicas.until(
         "the other one stands by",
@@ -135,7 +135,7 @@ class FailoverTest {
     Instant ended = Instant.now();
     if (!clean) {
       leader.kill();
-      leader.restart(); // as a kubelet does; it may well be the next one
+      leader.restart(); // as a kubelet would; it may become the next leader
       return replicas.awaitNext(identity, ended);
     }
     leader.terminate();
@@ -155,7 +155,7 @@ class FailoverTest {
     SortedMap<String, Integer> doubled = new TreeMap<>(all);
     doubled.values().removeIf(runs -> runs == 1);
     assertEquals(Map.of(), doubled, "these ran more than once");
-    // Each stage has one container that copies and two that run steps and their checks.
+    // Every node must have run the same number of containers.
     SortedMap<String, Integer> perNode = new TreeMap<>();
     all.keySet().forEach(key -> perNode.merge(key.substring(0, key.indexOf(' ')), 1, Integer::sum));
     assertEquals(nodes, perNode.size(), perNode::toString);

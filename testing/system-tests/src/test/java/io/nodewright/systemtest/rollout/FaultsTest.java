@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// Each thing that can be wrong with a package or a node gives an event and a status that name
-/// node, package, stage and cause, and the other nodes complete.
+/// Checks that each package or node fault produces an event and a status that name the node,
+/// package, stage and cause, while the other nodes complete.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FaultsTest {
@@ -31,8 +31,8 @@ class FaultsTest {
             Map.of("JOB_BACKOFF_LIMIT", "1", "JOB_STAGE_TIMEOUT", "20s"));
   }
 
-  /// Node 0 has no fault of its own; nodes 1 to 6 have one each. All start at once, since a verdict
-  /// takes a while.
+  /// Node 0 is healthy, and nodes 1 to 6 have one fault each. All rollouts start together, because
+  /// a failure takes a while to be reported.
   @BeforeAll
   void start() throws IOException {
     cluster.image("good", steps("a.sh", GOOD_SCRIPT));
@@ -79,7 +79,7 @@ class FaultsTest {
   @Test
   void aMissingImageIsNamedBeforeItsVerdict() {
     cluster.until(
-        "the missing image is told",
+        "an event reports the missing image",
         () -> !cluster.notes("NodeWright", "missing", "ImagePullFailed").isEmpty());
     String note = cluster.notes("NodeWright", "missing", "ImagePullFailed").getFirst();
     assertTrue(
@@ -107,10 +107,10 @@ class FaultsTest {
         "nodeState annotation cannot be parsed on 1 node(s): node-6",
         cluster.condition("good", "NodeStateMalformed").orElseThrow().message());
     cluster.until(
-        "the node's event is told", () -> !cluster.notes("Node", "node-6", "State").isEmpty());
+        "the node has an event", () -> !cluster.notes("Node", "node-6", "State").isEmpty());
   }
 
-  /// The node is erroring, and the event names node, package, stage and cause.
+  /// Waits until the node is erroring and an event names the node, package, stage and cause.
   private void verdict(String nodeWright, String node, String cause) {
     cluster.awaitNode(nodeWright, node, Status.ERRORING);
     cluster.until(

@@ -21,18 +21,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// Interrupts that cannot succeed on one node: a verdict in time that names what is wrong, and the
-/// other nodes complete.
+/// Checks that an interrupt that cannot succeed on one node fails in time with a message naming the
+/// cause, and that other nodes can still complete.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InterruptFaultsTest {
 
   private static final Duration STAGE_TIMEOUT = Duration.ofMinutes(1);
 
-  /// How long after its bound a verdict may be seen: passes, requests and a busy computer.
+  /// How late a failure may be reported, to allow for reconciles, requests and a busy machine.
   private static final Duration LATE = Duration.ofMinutes(1);
 
-  /// How long a Job that cannot end may stay at `FailureTarget` (contract 04 §11).
+  /// How long the operator lets a Job whose pod cannot terminate stay at `FailureTarget`.
   private static final Duration FAILURE_TARGET = Duration.ofMinutes(2);
 
   private final Cluster cluster;
@@ -57,7 +57,7 @@ class InterruptFaultsTest {
   }
 
   @Test
-  @DisplayName("a unit that does not exist ends the interrupt after its restarts, and is named")
+  @DisplayName("a missing unit fails the interrupt at its restart limit, and the error names it")
   void aMissingUnitIsNamed() throws IOException {
     cluster.awaitNode("units", "node-0", Status.ERRORING);
 
@@ -75,7 +75,7 @@ class InterruptFaultsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("a reboot that never takes effect ends at its deadline, and keeps its slot")
+  @DisplayName("a reboot that never takes effect fails at its deadline, and the node keeps its slot")
   void aRebootWithoutEffectEndsAtItsDeadline() throws IOException {
     cluster.sandbox().node("node-1").ignoreReboots();
     cluster.apply(nodeWright("ignored", "{type: reboot}", STAGE_TIMEOUT.toSeconds() + "s"));
@@ -89,7 +89,7 @@ class InterruptFaultsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("a node that never comes back from its reboot is judged, and keeps its slot")
+  @DisplayName("a node that never returns from its reboot is marked erroring and keeps its slot")
   void aNodeThatStaysDownIsJudged() {
     cluster.sandbox().node("node-2").stayDown();
     cluster.apply(nodeWright("gone", "{type: reboot}", STAGE_TIMEOUT.toSeconds() + "s"));
@@ -109,14 +109,14 @@ class InterruptFaultsTest {
     cluster.label(failed, Keys.IGNORE, Keys.TRUE).awaitNode(nodeWright, next, Status.COMPLETE);
   }
 
-  /// The verdict came within `bound` of the Job's start.
+  /// Asserts that the failure was reported within `bound` of the Job's start, plus a tolerance.
   private void inTime(String nodeWright, String node, Duration bound) {
     Instant started = Instant.parse(job(nodeWright, node).getStatus().getStartTime());
     Duration took = Duration.between(started, Instant.now());
     assertTrue(took.compareTo(bound.plus(LATE)) < 0, () -> "the verdict took " + took);
   }
 
-  /// The engine's verdict on the node's package names the cause.
+  /// Waits until the engine's wait reason for the node's package names the cause.
   private void verdict(String nodeWright, String node, String cause) {
     FleetReading fleet =
         new FleetReading(
@@ -134,7 +134,7 @@ class InterruptFaultsTest {
                                 && verdict.message().contains(cause)));
   }
 
-  /// The contract's own event says it of the node and of the NodeWright.
+  /// Waits for an `Interrupt` event containing `text` on both the node and the NodeWright.
   private void told(String nodeWright, String node, String text) {
     for (Map.Entry<String, String> about :
         Map.of("NodeWright", nodeWright, "Node", node).entrySet()) {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// An interrupt on a real API server: cordon, a budget that refuses, eviction, the interrupt's Job,
-/// and the cordon given back.
+/// Runs an interrupt against a real API server: cordon, a blocking PodDisruptionBudget, eviction,
+/// the interrupt Job and uncordon.
 @Tag("sandbox")
 class InterruptTest {
 
@@ -37,7 +37,7 @@ class InterruptTest {
       """;
 
   @Test
-  @DisplayName("a guarded workload leaves by its budget, then the node is given back")
+  @DisplayName("a drain waits for protected pods and budgets, and the node is uncordoned afterwards")
   void aWholeInterrupt() throws IOException {
     try (Cluster cluster = new Cluster(options -> options.withNodes(2), Map.of())) {
       cluster.sample("motd", "1.0.0");
@@ -64,7 +64,7 @@ class InterruptTest {
 
       cluster.await("quiet", Status.COMPLETE);
       assertEquals(null, cluster.client().pods().inNamespace("default").withName("web").get());
-      cluster.until("the node is given back", () -> !unschedulable(cluster, node));
+      cluster.until("the node is uncordoned", () -> !unschedulable(cluster, node));
       assertTrue(unschedulable(cluster, foreign), "the foreign cordon was lifted");
     }
   }

@@ -9,7 +9,7 @@ import io.nodewright.api.Keys;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Every version of one node from now on, as far as gates are concerned.
+/// Watches one node, and records its runtime-required taint and status at each update.
 final class NodeHistory implements AutoCloseable {
   private final List<Seen> all = new ArrayList<>();
   private final Watch watch;
@@ -46,7 +46,7 @@ final class NodeHistory implements AutoCloseable {
             annotations == null ? "" : annotations.getOrDefault(Keys.status(nodeWright), "")));
   }
 
-  /// What was seen, in order.
+  /// The observed states, oldest first.
   synchronized List<Seen> all() {
     return List.copyOf(all);
   }
@@ -56,10 +56,10 @@ final class NodeHistory implements AutoCloseable {
     watch.close();
   }
 
-  /// A version of the node.
+  /// The node at one update.
   ///
   /// @param gated whether it has the runtime-required taint
-  /// @param touched whether it carries an annotation of ours
-  /// @param status its status for the NodeWright; empty for none
+  /// @param touched whether it has any NodeWright annotation
+  /// @param status its status for the NodeWright; empty if there is none
   record Seen(boolean gated, boolean touched, String status) {}
 }

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// What a rollout leaves in the cluster, as people and tools see it: contract 01 §1 and §8, 02 §2,
-/// 03 §3 and §4. `-Dgolden.update` rewrites the files.
+/// Compares the objects that a rollout leaves in the cluster with golden files. `-Dgolden.update`
+/// rewrites the files.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ObjectsTest {
@@ -62,7 +62,7 @@ class ObjectsTest {
             .start();
     String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, process.waitFor(), printed);
-    // The age is a matter of the clock.
+    // Mask the AGE column, which varies between runs.
     same(
         "kubectl-get-nodewrights.txt",
         printed.replaceAll("\\b\\d+[sm][\\ds]*( *)", "AGE$1").replaceAll(" +", " "));
@@ -112,7 +112,7 @@ class ObjectsTest {
     return pod.getMetadata().getOwnerReferences().getFirst().getName();
   }
 
-  /// Our labels and annotations, one a line, without what differs from run to run.
+  /// NodeWright's labels and annotations, one per line, with UIDs and timestamps masked.
   private static String ours(ObjectMeta meta) {
     StringBuilder text = new StringBuilder();
     append(text, "label", meta.getLabels());

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// What only a real control plane shows: field ownership, dry-run evictions, defaults and the
-/// garbage collector.
+/// Tests behavior that needs a real control plane: field ownership, dry-run evictions, defaulting
+/// and garbage collection.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OtherControllersTest {

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What a real API server answers to a write that came too late, and to one that it does not allow:
-/// both 422, and told apart.
+/// A real API server responds with 422 both to a failed precondition and to an invalid write.
+/// Checks that the operator distinguishes the two.
 @Tag("sandbox")
 @ExtendWith(SharedControlPlane.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -58,14 +58,14 @@ class RefusalsOnServerTest {
   static Stream<Arguments> answers() {
     return Stream.of(
         arguments(
-            "a test that fails",
+            "a failed JSON Patch test",
             PatchType.JSON,
             """
             [{"op":"test","path":"/data/a","value":"other"},
              {"op":"replace","path":"/data/a","value":"new"}]""",
             Failure.Kind.PRECONDITION),
         arguments(
-            "a test below a map that is not there",
+            "a JSON Patch test on a key of a missing map",
             PatchType.JSON,
             """
             [{"op":"test","path":"/metadata/annotations/k","value":null},
@@ -78,14 +78,14 @@ class RefusalsOnServerTest {
             {"metadata":{"uid":"1d5d4d2c-0000-4000-8000-000000000000"},"data":{"a":"new"}}""",
             Failure.Kind.PRECONDITION),
         arguments(
-            "an object that is not valid then, by a JSON Patch whose test holds",
+            "a JSON Patch that passes its test but makes the object invalid",
             PatchType.JSON,
             """
             [{"op":"test","path":"/data/a","value":"old"},
              {"op":"add","path":"/metadata/labels","value":{"k":"no label"}}]""",
             Failure.Kind.REFUSED),
         arguments(
-            "an object that is not valid then, by a merge patch",
+            "a merge patch that makes the object invalid",
             PatchType.JSON_MERGE,
             """
             {"data":{"no/key":"new"}}""",

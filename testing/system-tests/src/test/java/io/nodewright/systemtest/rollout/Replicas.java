@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/// Two operators beside one API server, and hollow nodes.
+/// A sandbox with hollow nodes and two operator replicas.
 final class Replicas implements AutoCloseable {
 
   private static final String LEASE = "3c22c1ae.nvidia.com";
@@ -30,7 +30,7 @@ final class Replicas implements AutoCloseable {
   private final Sandbox sandbox;
   private final Map<String, OperatorProcess> byName = new TreeMap<>();
 
-  /// @param nodes how many hollow ones
+  /// @param nodes the number of hollow nodes
   Replicas(int nodes, StepCounts counts) throws IOException {
     SandboxOptions options = SandboxOptions.in(folder.path()).withHollowNodes(nodes);
     sandbox = Sandbox.start(options.withHollow(counts, options.hollowReporting()));
@@ -39,7 +39,7 @@ final class Replicas implements AutoCloseable {
       OperatorProcess operator = OperatorProcess.replica(sandbox, name, Cluster.AGENT, Map.of());
       byName.put(name, operator);
       if (name.equals("a")) {
-        operator.trainStarts(); // they are started often
+        operator.trainStarts(); // the tests restart the replicas often
       }
     }
     until("both are ready", () -> byName.values().stream().allMatch(OperatorProcess::ready));
@@ -54,24 +54,24 @@ final class Replicas implements AutoCloseable {
     return byName;
   }
 
-  /// Whoever leads now.
+  /// Waits for a leader, and returns it.
   OperatorProcess leader() {
     until("one leads", () -> byName.containsKey(name(holder())));
     String name = name(holder());
     return Objects.requireNonNull(byName.get(name), name);
   }
 
-  /// Waits until another process leads than the one of that identity.
+  /// Waits until the lease has a new holder.
   ///
-  /// @param before the identity of the last holder
-  /// @param since when it was ended
-  /// @return how long nobody led
+  /// @param before the identity of the previous holder
+  /// @param since when the previous holder was stopped
+  /// @return how long there was no leader
   Duration awaitNext(String before, Instant since) {
     until("another one leads", () -> !holder().isEmpty() && !holder().equals(before));
     return Duration.between(since, Instant.now());
   }
 
-  /// The identity in the lease; empty when nobody holds it or the API server is away.
+  /// The identity of the lease holder; empty if there is none or the API server is unavailable.
   String holder() {
     try {
       Lease lease =
@@ -97,7 +97,7 @@ final class Replicas implements AutoCloseable {
     }
   }
 
-  /// All that both said.
+  /// The logs of both replicas.
   String logs() {
     StringBuilder text = new StringBuilder();
     byName.forEach((name, each) -> text.append(name).append(":\n").append(log(each)).append('\n'));
@@ -120,7 +120,7 @@ final class Replicas implements AutoCloseable {
     try {
       return holds.getAsBoolean();
     } catch (KubernetesClientException e) {
-      return false; // the API server is away; asked again soon
+      return false; // the API server is unavailable; poll again
     }
   }
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// Rollouts that stop and go on, gates of new nodes and the order of NodeWrights, against a real
-/// control plane. Each test has nodes of its own, by the label `case`.
+/// Tests stopping and resuming a rollout, the runtime-required taint and the sequencing of
+/// NodeWrights, against a real control plane. Each test selects its own nodes by the label `case`.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RolloutAndGateTest {
@@ -70,7 +70,7 @@ class RolloutAndGateTest {
   }
 
   @Test
-  @DisplayName("a canary that fails stops the rollout, and a new version lets it go on")
+  @DisplayName("a failed canary stops the rollout, and a new package version resumes it")
   void canary() {
     cluster.apply(
         """
@@ -92,7 +92,7 @@ class RolloutAndGateTest {
             + " deployment-policy reset canary",
         cluster.condition("canary", "RolloutStopped").orElseThrow().message());
     cluster.until(
-        "it is told",
+        "an event reports it",
         () ->
             cluster.notes("NodeWright", "canary", "Batch").stream()
                 .anyMatch(note -> note.startsWith("compartment __default__ stopped after 1")));
@@ -115,19 +115,19 @@ class RolloutAndGateTest {
   }
 
   @Test
-  @DisplayName("a node that joins is gated first, and opened when its packages are complete")
+  @DisplayName("a new node is tainted first, and untainted when its packages are complete")
   void joiningNode() {
     Node before = cluster.client().nodes().withName("node-3").require();
     cluster.client().nodes().withName("node-3").delete();
     cluster.until(
         "the node is gone", () -> cluster.client().nodes().withName("node-3").get() == null);
     cluster.apply(nodeWright("joins", "good", "{runtimeRequired: true, autoTaintNewNodes: true}"));
-    cluster.await("joins", Status.COMPLETE); // of no node
+    cluster.await("joins", Status.COMPLETE); // it selects no nodes yet
 
     try (NodeHistory history = new NodeHistory(cluster.client(), "node-3", "joins")) {
       join(before);
       cluster.until(
-          "the node is complete and open",
+          "the taint is added and removed",
           () -> {
             List<Seen> all = history.all();
             return all.stream().anyMatch(Seen::gated) && !all.getLast().gated();
@@ -136,14 +136,14 @@ class RolloutAndGateTest {
       List<Seen> open = all.stream().filter(seen -> !seen.gated()).toList();
       assertTrue(
           open.stream().allMatch(seen -> !seen.touched() || seen.status().equals("complete")),
-          () -> "open before it was complete: " + all);
+          () -> "untainted before it was complete: " + all);
     }
     cluster.await("joins", Status.COMPLETE);
     assertEquals("1/1", cluster.status("joins").completeNodes());
   }
 
   @Test
-  @DisplayName("an unfinished sequencing: all holds later NodeWrights on every node")
+  @DisplayName("an unfinished NodeWright with sequencing: all blocks later ones on every node")
   void sequencingAll() throws IOException {
     cluster.apply(nodeWright("first", "waiting", "{priority: 10, sequencing: all}", "order"));
     cluster.awaitNode("first", "node-4", Status.COMPLETE);
@@ -164,7 +164,7 @@ class RolloutAndGateTest {
   }
 
   @Test
-  @DisplayName("a gate that is refused is told, the node stays out, and it is tried again")
+  @DisplayName("a rejected taint is reported and retried, and no package runs until it is applied")
   void refusedGate() {
     cluster.apply(
         """
@@ -194,7 +194,7 @@ class RolloutAndGateTest {
     cluster.apply(nodeWright("denied", "good", "{runtimeRequired: true, autoTaintNewNodes: true}"));
 
     cluster.until(
-        "the refusal is told on the node",
+        "a node event reports the rejection",
         () ->
             cluster.notes("Node", "node-6", "AutoTaint").stream()
                 .anyMatch(
@@ -218,13 +218,13 @@ class RolloutAndGateTest {
         .delete();
     cluster.awaitNode("denied", "node-6", Status.COMPLETE);
     cluster.until(
-        "the node is open",
+        "the taint is removed",
         () ->
             cluster.client().nodes().withName("node-6").require().getSpec().getTaints().stream()
                 .noneMatch(taint -> taint.getKey().equals(Keys.GROUP)));
   }
 
-  /// Asked of the API server alone: nothing is stored.
+  /// Checks with a dry run whether the API server rejects the runtime-required taint.
   private boolean gateIsRefused() {
     Node node = cluster.client().nodes().withName("node-6").require();
     Node gated =
@@ -245,7 +245,7 @@ class RolloutAndGateTest {
     }
   }
 
-  /// The machine registers again, as another node.
+  /// Registers the node again, as a new Node object with the same name.
   private void join(Node before) {
     Node joining =
         new NodeBuilder(before)
@@ -256,7 +256,7 @@ class RolloutAndGateTest {
             .build();
     cluster.client().resource(joining).create();
     cluster.until(
-        "the node has said that it is ready", // somebody else may be faster
+        "the node is ready",
         () ->
             cluster
                     .client()
@@ -288,7 +288,7 @@ class RolloutAndGateTest {
     return nodeWright(name, image, rest, name);
   }
 
-  /// @param rest more of the spec, in braces
+  /// @param rest additional spec fields, as a YAML map in braces
   private static String nodeWright(String name, String image, String rest, String nodes) {
     return """
         apiVersion: nodewright.nvidia.com/v1alpha1

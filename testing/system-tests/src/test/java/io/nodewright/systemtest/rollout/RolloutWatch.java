@@ -12,7 +12,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Watches a workload and the nodes during a rollout, and keeps the extremes of what it saw.
+/// Records the minimum number of healthy workload pods and the maximum number of cordoned nodes
+/// during a rollout.
 public final class RolloutWatch implements AutoCloseable {
   private final Set<String> healthy = new HashSet<>();
   private final Set<String> ours = new HashSet<>();
@@ -21,7 +22,7 @@ public final class RolloutWatch implements AutoCloseable {
   private int leastHealthy;
   private int mostOurs;
 
-  /// Watches the Pods of `app` in the namespace default, and all nodes.
+  /// Watches all nodes, and the pods labeled `app` in the `default` namespace.
   public RolloutWatch(KubernetesClient client, String app) {
     pods =
         client
@@ -32,23 +33,22 @@ public final class RolloutWatch implements AutoCloseable {
     nodes = client.nodes().inform(new Kept<>(ours, RolloutWatch::ours));
   }
 
-  /// From now on extremes are kept.
+  /// Resets the minimum and maximum to the current values.
   synchronized void begin() {
     leastHealthy = healthy.size();
     mostOurs = ours.size();
   }
 
-  /// How many Pods of the workload serve now, as the disruption controller counts them.
+  /// The number of healthy workload pods, as the disruption controller counts them.
   synchronized int healthy() {
     return healthy.size();
   }
 
-  /// The least that served at any time since it began.
   synchronized int leastHealthy() {
     return leastHealthy;
   }
 
-  /// The most nodes that had a cordon of ours at any time since it began.
+  /// The highest number of nodes that NodeWrights had cordoned at once.
   public synchronized int mostOurs() {
     return mostOurs;
   }
@@ -80,7 +80,7 @@ public final class RolloutWatch implements AutoCloseable {
     mostOurs = Math.max(mostOurs, ours.size());
   }
 
-  /// Keeps the names of the objects for which something holds.
+  /// Maintains the set of names of the objects that match a predicate.
   private final class Kept<T extends HasMetadata> implements ResourceEventHandler<T> {
     private final Set<String> names;
     private final Predicate<T> holds;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What the API server itself refuses and accepts by the CRDs: contract 01 §6.2.
+/// Tests which objects a real API server accepts and rejects based on the CRD schemas.
 @Tag("sandbox")
 @ExtendWith(SharedControlPlane.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

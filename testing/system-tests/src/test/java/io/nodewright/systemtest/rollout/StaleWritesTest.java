@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Writes that were decided on what is no longer true, as a deposed leader or a late cache sends
-/// them: the real API server refuses each, and what is newer stays. A heartbeat is no such change.
+/// Checks that a real API server rejects writes based on outdated state, such as those from a
+/// deposed leader or a stale cache. A node heartbeat must not cause a conflict.
 @Tag("sandbox")
 @ExtendWith(SharedControlPlane.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

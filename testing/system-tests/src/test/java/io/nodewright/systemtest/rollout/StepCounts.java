@@ -9,13 +9,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/// How often each container of a stage ran on each hollow node: the effects that a lost stage lacks
-/// and a doubled one has twice.
+/// Counts the runs of each stage container on each hollow node, to detect lost or repeated stages.
 public final class StepCounts implements HollowStep.Rule {
   private final ConcurrentSkipListMap<String, Integer> runs = new ConcurrentSkipListMap<>();
   private final HollowStep.Rule rule;
 
-  /// @param each how long a step seems to take
+  /// @param each the simulated duration of a step
   public StepCounts(Duration each) {
     rule = HollowStep.succeedAfter(each);
   }
@@ -37,7 +36,7 @@ public final class StepCounts implements HollowStep.Rule {
     return rule.of(pod, container, attempt);
   }
 
-  /// Runs by `node package stage container`.
+  /// The run counts, keyed by `node package stage container`.
   public SortedMap<String, Integer> all() {
     return new ConcurrentSkipListMap<>(runs);
   }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The operator is killed, and the API server goes away, in the middle of a rollout of the demo.
-/// [FailoverTest] and `PartitionTest` do so in less time.
+/// Kills the operator, or stops the API server, during the demo's rollout. [FailoverTest] and
+/// `PartitionTest` cover similar faults in less time.
 @Tag("sandbox")
 @Tag("slow")
 class SurvivalTest {
@@ -25,8 +25,7 @@ class SurvivalTest {
   private static final int KILLS = 10;
   private static final Duration LONGER_THAN_THE_LEASE = Duration.ofSeconds(20);
 
-  /// Steps of each package that the rollout runs, and how often each has to run: once in apply,
-  /// once in config.
+  /// How often each script must run. A count of 2 means once in `apply` and once in `config`.
   private static final Map<String, Integer> STEPS =
       Map.of(
           "kernel-modules/1.0.0/write_list.sh", 2,
@@ -87,7 +86,7 @@ class SurvivalTest {
         .apply(Files.readString(Cluster.project().resolve("samples/resources/host-basics.yaml")));
   }
 
-  /// Until the time is over, or nothing is left to disturb.
+  /// Waits for `time`, or until the rollout is complete.
   private static void waitAtMost(Duration time, Cluster cluster) {
     Instant end = Instant.now().plus(time);
     Await.until(
@@ -98,7 +97,7 @@ class SurvivalTest {
                 || cluster.status("host-basics").status() == Status.COMPLETE);
   }
 
-  /// Each run of a step leaves one log on its host.
+  /// Counts the log files on each host; the agent writes one for each run of a step.
   private static void assertEveryStepRanOnce(Cluster cluster, int nodes, String what)
       throws IOException {
     for (int i = 0; i < nodes; i++) {

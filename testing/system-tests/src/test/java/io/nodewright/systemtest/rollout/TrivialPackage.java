@@ -2,7 +2,7 @@ package io.nodewright.systemtest.rollout;
 
 import java.util.Map;
 
-/// A package whose steps succeed at once: for tests of what is around steps.
+/// A package whose steps succeed immediately, for tests that do not depend on what the steps do.
 final class TrivialPackage {
   private static final String STEP =
       "[{\"name\":\"a\",\"path\":\"a.sh\",\"arguments\":[],\"returncodes\":[0],\"on_host\":true,"
@@ -10,12 +10,12 @@ final class TrivialPackage {
 
   private TrivialPackage() {}
 
-  /// Its files, by path below the package's folder.
+  /// The content by path, relative to the package directory.
   static Map<String, String> files() {
     return files("1.0.0", "#!/bin/bash\nexit 0\n");
   }
 
-  /// The same in another version, with a script that each of its steps runs on the host.
+  /// The files of a package whose steps all run `script` on the host.
   static Map<String, String> files(String version, String script) {
     return Map.of(
         "config.json",

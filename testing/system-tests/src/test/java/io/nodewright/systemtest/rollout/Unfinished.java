@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a cluster has not finished, for the message of a test that waited in vain: Jobs without an
-/// outcome, Pods that have not ended, nodes and whether they are ready.
+/// Describes unfinished Jobs and pods, and the readiness of each node, for the message of a test
+/// that timed out.
 record Unfinished(KubernetesClient client) {
 
   private static final String NAMESPACE = "nodewright";
 
-  /// A line for each, or why they cannot be had.
+  /// One line per object, or the error if the API server is unavailable.
   String told() {
     try {
       return lines().map(line -> line + "\n").collect(Collectors.joining());

@@ -1,6 +1,6 @@
-/// Whole rollouts: the real API server and controllers, sandbox nodes with real hosts, the operator
-/// as a process of its own and the real agent. What the engine's rule tables say by row is seen
-/// here once from end to end.
+/// End-to-end rollouts with a real API server and controllers, sandbox hosts, an operator process
+/// and the real agent. The engine's unit tests cover each rule; these tests check that the parts
+/// work together.
 @NullMarked
 package io.nodewright.systemtest.rollout;
 
