@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.VersionInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Warns of clusters that lack what we build on.
+/// Warns about Kubernetes versions that lack Job features the operator relies on.
 final class ClusterVersion {
 
   private static final int COMPLETE = 31;
@@ -14,7 +14,7 @@ final class ClusterVersion {
 
   private ClusterVersion() {}
 
-  /// Says once what is lost on this cluster, if anything is.
+  /// Logs one warning that lists the limitations of this cluster's version, if it has any.
   static void check(KubernetesClient client) {
     try {
       VersionInfo version = client.getKubernetesVersion();
@@ -28,7 +28,7 @@ final class ClusterVersion {
     }
   }
 
-  /// What is lost on Kubernetes 1.`minor`; losses accumulate.
+  /// The limitations of a Kubernetes 1.x minor version, separated by semicolons; empty if none.
   static String lostBelow(int minor) {
     StringBuilder lost = new StringBuilder();
     add(lost, minor, COMPLETE, "a Job stuck on an unreachable node is reported late");

@@ -10,16 +10,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The operator's process.
+/// Entry point of the operator.
 public final class OperatorMain {
 
   private static final int FAILED = 1;
 
   private OperatorMain() {}
 
-  /// Runs until it is told to stop.
-  ///
-  /// @param arguments none are read
+  /// Runs until the process is terminated. Settings come from the environment; arguments are
+  /// ignored.
   public static void main(String[] arguments) throws InterruptedException {
     JsonLogs.install(LogLevel.INFO, System.err);
     Logger log = LoggerFactory.getLogger(OperatorMain.class);
@@ -43,7 +42,8 @@ public final class OperatorMain {
                 .unstarted(
                     () -> {
                       process.stop();
-                      // A process that was told to stop and did ended well; the JVM would say 143.
+                      // Exit with 0 after a graceful shutdown. On SIGTERM the JVM would exit with
+                      // 143.
                       Runtime.getRuntime().halt(exitCode.get());
                     }));
     try {
@@ -54,7 +54,7 @@ public final class OperatorMain {
       exitCode.set(FAILED);
       System.exit(FAILED);
     }
-    Thread.currentThread().join(); // until the process is told to stop
+    Thread.currentThread().join(); // blocks until the process is terminated
   }
 
   private static long millisSinceStart() {

@@ -51,10 +51,10 @@ final class OperatorProcess {
 
   private static final Duration STOP_BOUND = Duration.ofSeconds(5);
 
-  /// How long requests for admission are still answered after we were told to stop.
+  /// How long admission requests are still served after shutdown begins.
   private static final Duration DRAINING = Duration.ofSeconds(3);
 
-  /// Below the kubelet's own of 3 s, so that it reads which check failed.
+  /// Shorter than the kubelet's 3 s probe timeout, so that the probe can report which check failed.
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(OperatorProcess.class);
@@ -74,7 +74,7 @@ final class OperatorProcess {
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicBoolean stopping = new AtomicBoolean();
 
-  /// Wires the parts; nothing runs yet and nothing is sent.
+  /// Wires the components without starting them or sending any request.
   OperatorProcess(OperatorSettings settings) {
     this.settings = settings;
     String instance = instance();
@@ -123,15 +123,15 @@ final class OperatorProcess {
     leading = leading(instance);
   }
 
-  /// Starts everything; returns when all that there is was seen.
+  /// Starts all components, and returns when the caches have synced.
   ///
-  /// @throws IOException when a port cannot be had
+  /// @throws IOException if a port cannot be bound
   void start() throws IOException {
     PermissionCheck.begin(client, settings);
     webhooks = serveWebhooks();
     serveProbes();
     CompletableFuture<Void> listed = controller.startWatches();
-    serveMetrics(); // meanwhile; a port that is taken ends the process before it leads
+    serveMetrics(); // before the election, so that a port conflict exits before leading
     leading.start();
     migration.start();
     loop.start();
@@ -143,7 +143,7 @@ final class OperatorProcess {
     Thread.ofVirtual().start(() -> ClusterVersion.check(client));
   }
 
-  /// Ends in order: no reconcile begins, requests in flight end, the lease is given back.
+  /// Shuts down in order: stops reconciling, waits for requests in flight, and releases the lease.
   void stop() {
     stopping.set(true);
     LOG.info("stopping");
@@ -165,7 +165,8 @@ final class OperatorProcess {
     }
   }
 
-  /// API servers call us for a while after we were told to stop: until they know that we are gone.
+  /// Delays closing the webhooks, because API servers keep calling this replica until they see that
+  /// its endpoint is gone.
   private static void closeAt(Instant when, Webhooks serving) {
     try {
       Thread.sleep(Duration.between(Instant.now(), when));
@@ -199,7 +200,7 @@ final class OperatorProcess {
     };
   }
 
-  /// A replica that is told to stop is to get no new requests.
+  /// False during shutdown, so that this replica gets no new admission requests.
   private boolean admits() {
     Webhooks serving = webhooks;
     return serving == null || (serving.ready() && !stopping.get());
@@ -254,7 +255,7 @@ final class OperatorProcess {
     }
   }
 
-  /// The Pod's name, which is its host's name; never empty.
+  /// The pod's name, taken from its hostname; never empty.
   private static String instance() {
     String name = System.getenv().getOrDefault("HOSTNAME", "");
     if (!name.isEmpty()) {

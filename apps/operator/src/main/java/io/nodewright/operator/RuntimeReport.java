@@ -10,7 +10,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs what the operator runs on. Maintenance windows depend on the runtime's time zone data.
+/// Logs the operator, Java and time zone data versions. Maintenance windows depend on the time zone
+/// data.
 final class RuntimeReport {
   private static final Logger LOG = LoggerFactory.getLogger(RuntimeReport.class);
 

@@ -1,4 +1,5 @@
-/// The module's root package.
+/// The operator's entry point, which wires the subpackages together, and process-wide concerns such
+/// as heap size.
 @NullMarked
 package io.nodewright.operator;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What is said at start of a cluster that is too old.
+/// The startup warning about old Kubernetes versions.
 class ClusterVersionTest {
 
   private final FakeApiServer server = new FakeApiServer();
@@ -23,7 +23,7 @@ class ClusterVersionTest {
     server.close();
   }
 
-  @ParameterizedTest(name = "Kubernetes 1.{0}: {1} warnings with {2} losses")
+  @ParameterizedTest(name = "Kubernetes 1.{0} logs {1} warnings that list {2} limitations")
   @CsvSource({"34, 0, 0", "31, 0, 0", "30, 1, 1", "30+, 1, 1", "28, 1, 2", "25, 1, 4", "20, 1, 7"})
   void warnsOnce(String minor, int warnings, int losses) {
     JsonLogs.install(LogLevel.INFO, written);

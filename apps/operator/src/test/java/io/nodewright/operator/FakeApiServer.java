@@ -27,17 +27,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 
-/// An API server that answers as it is told to, over HTTP. What it was not told of is not there
-/// (404). Watches get what [#tell] says.
+/// An HTTP API server with stubbed responses. Other requests get a 404, and watches receive the
+/// events passed to [#tell].
 public final class FakeApiServer implements AutoCloseable {
 
   private static final Duration BOUND = Duration.ofSeconds(20);
 
-  /// What came in.
+  /// A recorded request.
   ///
   /// @param line method and path, such as `GET /api/v1/nodes/gpu1`
-  /// @param query decoded; empty when there is none
-  /// @param body as text
+  /// @param query URL-decoded; empty if there is none
   public record Request(String line, String query, String body) {}
 
   private record Answer(int code, String body) {}
@@ -50,7 +49,7 @@ public final class FakeApiServer implements AutoCloseable {
   private final HttpServer server;
   private final KubernetesClient client;
 
-  /// Starts one.
+  /// Starts the server on a free loopback port.
   public FakeApiServer() {
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -71,22 +70,21 @@ public final class FakeApiServer implements AutoCloseable {
             .build();
   }
 
-  /// A client of it.
   public KubernetesClient client() {
     return client;
   }
 
-  /// A client of it for one who leads.
+  /// A client whose write fence is always open, as for the leader.
   public FencedClient leading() {
     return new FencedClient(client, WriteFence.open());
   }
 
-  /// Answers requests of that method and path with an object from now on.
+  /// Stubs a 200 response for a method and path, such as `GET /version`.
   public void answers(String line, Object object) {
     answers.put(line, new Answer(200, json.asJson(object)));
   }
 
-  /// Refuses requests of that method and path from now on.
+  /// Stubs an error response for a method and path.
   public void refuses(String line, StatusBuilder status) {
     int code = status.getCode();
     answers.put(
@@ -94,19 +92,19 @@ public final class FakeApiServer implements AutoCloseable {
         new Answer(code, json.asJson(status.withStatus("Failure").withKind("Status").build())));
   }
 
-  /// Tells the watch of a change.
+  /// Sends an event to the open watch.
   ///
   /// @param type such as `MODIFIED`
   public void tell(String type, Object object) {
     changes.add("{\"type\":\"%s\",\"object\":%s}\n".formatted(type, json.asJson(object)));
   }
 
-  /// What has come in, in order.
+  /// The requests received so far, in order.
   public List<Request> requests() {
     return List.copyOf(requests);
   }
 
-  /// The first request like that, which may still be on its way.
+  /// Waits for the first matching request.
   public Request awaited(Predicate<Request> like) throws InterruptedException {
     long end = System.nanoTime() + BOUND.toNanos();
     synchronized (requests) {

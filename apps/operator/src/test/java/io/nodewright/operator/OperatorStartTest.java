@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A process that is told something wrong, beside an API server that notes what it is asked.
+/// Starts the operator with invalid settings, against an API server that records requests.
 class OperatorStartTest {
 
   private final FakeApiServer server = new FakeApiServer();
@@ -25,7 +25,7 @@ class OperatorStartTest {
     server.close();
   }
 
-  @ParameterizedTest(name = "with {0}={1} it ends with 1 and has asked the cluster nothing")
+  @ParameterizedTest(name = "with {0}={1}, the operator exits with 1 before sending any request")
   @CsvSource({
     "JOB_TTL_SUCCEEDED, 59s",
     "RUNTIME_REQUIRED_TAINT, a/b/c=d:NoSchedule",

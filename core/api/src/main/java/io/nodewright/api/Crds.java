@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// The CustomResourceDefinitions as they are installed.
+/// The CustomResourceDefinition manifests bundled in this jar.
 public final class Crds {
 
   private static final List<String> NAMES =
@@ -14,7 +14,7 @@ public final class Crds {
 
   private Crds() {}
 
-  /// The files, as YAML.
+  /// The CRDs of the current API group, as YAML.
   public static List<String> yaml() {
     return NAMES.stream().map(plural -> read(plural, Keys.GROUP)).toList();
   }

@@ -3,29 +3,29 @@ package io.nodewright.api;
 import io.nodewright.engine.labels.NodeLabels;
 import java.util.Map;
 
-/// The register of keys on objects. Nobody else spells the prefix, and a key that is not here is
-/// neither written nor read.
+/// All label, annotation, finalizer and condition keys that the operator reads or writes. No other
+/// class spells out the prefix.
 public final class Keys {
 
-  /// API group of NodeWright and DeploymentPolicy.
+  /// The API group of NodeWright, DeploymentPolicy and MaintenancePolicy.
   public static final String GROUP = "nodewright.nvidia.com";
 
-  /// The one version of the group.
+  /// The API group's only version.
   public static final String API_VERSION = "v1alpha1";
 
-  /// `apiVersion` of our kinds.
+  /// The `apiVersion` of the custom resources.
   public static final String GROUP_VERSION = GROUP + "/" + API_VERSION;
 
-  /// API group of the older kinds.
+  /// The deprecated Skyhook API group.
   public static final String LEGACY_GROUP = "skyhook.nvidia.com";
 
-  /// Before every key of ours.
+  /// The prefix of all current keys.
   public static final String PREFIX = GROUP + "/";
 
-  /// Before every key of the older group.
+  /// The prefix of the Skyhook operator's keys.
   public static final String LEGACY_PREFIX = LEGACY_GROUP + "/";
 
-  // On MaintenancePolicies.
+  // Keys on MaintenancePolicies.
 
   /// Annotation: when the override expires, in RFC 3339.
   public static final String OVERRIDE_UNTIL = PREFIX + "override-until";
@@ -36,15 +36,15 @@ public final class Keys {
   /// Annotation: [#TRUE] extends the override to `maxUnavailable` and `topology`.
   public static final String OVERRIDE_LIMITS = PREFIX + "override-limits";
 
-  // On NodeWrights.
+  // Keys on NodeWrights.
 
-  /// Annotation: stop here; only [#TRUE] switches it on.
+  /// Annotation: pauses the NodeWright's rollout if its value is exactly [#TRUE].
   public static final String PAUSE = PREFIX + "pause";
 
-  /// Annotation: skip this one; only [#TRUE] switches it on.
+  /// Annotation: skips the NodeWright if its value is exactly [#TRUE].
   public static final String DISABLE = PREFIX + "disable";
 
-  /// Annotation: operator that last handled the object.
+  /// Annotation: the version of the operator that last reconciled the NodeWright.
   public static final String OPERATOR_VERSION = PREFIX + "version";
 
   /// Annotation: the stopped compartments, as a JSON object of consecutive failed batches by name.
@@ -59,21 +59,22 @@ public final class Keys {
   /// Annotation: fingerprint of the last mirrored spec.
   public static final String MIRRORED_SPEC = PREFIX + "mirrored-spec";
 
-  /// Annotation: when adoption was done.
+  /// Annotation: when the Skyhook's state was adopted.
   public static final String LEGACY_MIGRATED_AT = PREFIX + "legacy-migrated-at";
 
   /// Annotation: when the adopted legacy state was removed.
   public static final String LEGACY_PRUNED_AT = PREFIX + "legacy-pruned-at";
 
-  /// Finalizer of a NodeWright.
+  /// The operator's finalizer on NodeWrights.
   public static final String FINALIZER = PREFIX + "nodewright";
 
-  /// Finalizer that an older operator left on its own kind; only ever stripped.
+  /// The finalizer that the Skyhook operator leaves on Skyhooks. This operator only removes it.
   public static final String LEGACY_FINALIZER = LEGACY_PREFIX + "skyhook";
 
-  // On Nodes.
+  // Keys on Nodes.
 
-  /// Annotation: a cordon that stays after the runtime-required taint; presence counts.
+  /// Annotation: present if `runtimeRequiredCordonAfter` cordoned the node when its
+  /// runtime-required taint was removed.
   public static final String RUNTIME_REQUIRED_CORDON = PREFIX + "runtimeRequiredCordon";
 
   /// Annotation: the operator added the current runtime-required taint. Removed with the taint.
@@ -82,14 +83,14 @@ public final class Keys {
   /// Annotation: the autoscaler annotations that the operator added, separated by commas.
   public static final String SCALE_DOWN_GUARDS = PREFIX + "scaleDownGuards";
 
-  /// Annotation: the MaintenancePolicies whose health checks and soak the node has yet to pass,
-  /// separated by commas.
+  /// Annotation: JSON with the state of the health checks and soak that the node has yet to pass,
+  /// by MaintenancePolicy.
   public static final String UNVERIFIED = PREFIX + "unverified";
 
   /// Label of the ConfigMaps that record which MaintenancePolicies the operator has seen.
   public static final String POLICY_MARKER = PREFIX + "policy-marker";
 
-  /// Label: leave this node alone; only [#TRUE] switches it on.
+  /// Label: excludes the node from new work if its value is exactly [#TRUE].
   public static final String IGNORE = PREFIX + "ignore";
 
   /// Label: the Skyhook spelling of [#IGNORE], with the same effect.
@@ -117,12 +118,14 @@ public final class Keys {
   static final String MANAGED = PREFIX + "managed_";
   static final String ROLLOUT = PREFIX + "rollout_";
 
-  // On Jobs, Pods, ConfigMaps and what the chart installs.
+  // Keys on Jobs, Pods, ConfigMaps and the objects that the chart installs.
 
-  /// Label of Jobs, Pods and package ConfigMaps, and annotation of ConfigMaps: the NodeWright.
+  /// Label of Jobs, Pods and package ConfigMaps, and annotation of ConfigMaps: the NodeWright's
+  /// name.
   public static final String NAME = PREFIX + "name";
 
-  /// Label `<package>-<version>` and annotation with the full identity, of Jobs and Pods.
+  /// On Jobs and Pods. The label is `<package>-<version>`; the annotation is JSON that identifies
+  /// the package in full.
   public static final String PACKAGE = PREFIX + "package";
 
   /// Label of Jobs and Pods: the stage.
@@ -140,26 +143,28 @@ public final class Keys {
   /// The only value of [#INTERRUPT], with a capital T.
   public static final String INTERRUPT_VALUE = "True";
 
-  /// Annotation of Jobs: where they come from.
+  /// Annotation of Jobs: the name, UID and generation of the NodeWright that created the Job.
   public static final String RESOURCE_ID = PREFIX + "resource-id";
 
-  /// Annotation of Jobs: the processed marker; its value is [#TRUE].
+  /// Annotation of Jobs: [#TRUE] once the operator has recorded the Job's result.
   public static final String STATE_RECORDED = PREFIX + "state-recorded";
 
-  /// Annotation of interrupt Jobs: unique names of the packages that it satisfies.
+  /// Annotation of interrupt Jobs: a JSON array of the packages that the interrupt runs for, each
+  /// as `name|version`.
   public static final String COVERS = PREFIX + "covers";
 
-  /// Annotation of interrupt Jobs: restart budget fixed at creation.
+  /// Annotation of interrupt Jobs: how many container restarts are allowed, fixed at creation.
   public static final String RESTART_ALLOWANCE = PREFIX + "restart-allowance";
 
-  /// Annotation of interrupt Jobs: restarts at which they were ended.
+  /// Annotation of interrupt Jobs: the restart count at which the operator failed the Job.
   public static final String RESTART_LIMIT_EXCEEDED = PREFIX + "restart-limit-exceeded";
 
-  /// Annotation of interrupt Jobs that were ended for their restarts: what the container told last,
-  /// since its Pod goes with the Job's end. Our own, read for people alone.
+  /// Annotation of interrupt Jobs that exceeded their restart limit: the container's last
+  /// termination message, saved because failing the Job deletes its Pod. Informational only.
   public static final String FAILURE_CAUSE = PREFIX + "failure-cause";
 
-  /// Annotation of an older operator's Jobs; never written, removed when the Job is processed.
+  /// Annotation of Jobs: a log tail that earlier operators stored. Never written, and removed when
+  /// the Job's result is recorded.
   public static final String LAST_LOGS = PREFIX + "last-logs";
 
   /// Annotation of package ConfigMaps: the package's name.
@@ -171,98 +176,102 @@ public final class Keys {
   /// Annotation of package ConfigMaps: the node that has `SKYHOOK_NODE_ORDER` 0.
   public static final String FIRST_NODE = PREFIX + "first-node";
 
-  /// Annotation of package ConfigMaps: [#CONFIG_GATE_OPEN] if an earlier release was about to
-  /// replace the data.
+  /// Annotation of package ConfigMaps: [#CONFIG_GATE_OPEN] if an earlier release of the operator
+  /// was about to replace the data.
   public static final String CONFIG_GATE = PREFIX + "config-gate";
 
   /// The only value of [#CONFIG_GATE].
   public static final String CONFIG_GATE_OPEN = "open";
 
-  /// Annotation of node-metadata ConfigMaps: fingerprint of the packages that they tell of.
+  /// Annotation of node-metadata ConfigMaps: a fingerprint of the packages that they describe.
   public static final String PACKAGES = PREFIX + "packages";
 
-  /// Annotation of Jobs: what of them was told in events already, so that it is told once.
+  /// Annotation of Jobs: notes, one per line, on what has already been reported about the Job, so
+  /// that each event is emitted once.
   public static final String TOLD = PREFIX + "told";
 
-  /// Label of node-metadata ConfigMaps: the NodeWright.
+  /// Label of node-metadata ConfigMaps: the NodeWright's name.
   public static final String NODE_METADATA = PREFIX + "skyhook-node-meta";
 
   /// Annotation of node-metadata ConfigMaps: the full node name.
   public static final String NODE_NAME = PREFIX + "Node.name";
 
-  /// Annotation of the webhook's Secret: when its certificate ends.
+  /// Annotation of the webhook's Secret: when its certificate expires.
   public static final String EXPIRATION = PREFIX + "expiration";
 
-  /// Annotation of the webhook's Secret: the Service it is for.
+  /// Annotation of the webhook's Secret: the Service that its certificate was issued for.
   public static final String SERVICE = PREFIX + "service";
 
-  /// Label of our webhook configurations; presence counts.
+  /// Label that identifies the operator's webhook configurations. Its value is ignored.
   public static final String WEBHOOK_CONFIG = PREFIX + "webhook-config";
 
-  /// Label of the pods of the operator's Deployment; presence counts.
+  /// Label that identifies the pods of the operator's Deployment. Its value is ignored.
   public static final String OPERATOR_POD = PREFIX + "operator";
 
-  /// Label of an older operator's ConfigMaps and Pods: the NodeWright.
+  /// Label of the Skyhook operator's ConfigMaps and Pods: the Skyhook's name.
   public static final String LEGACY_NAME = LEGACY_PREFIX + "name";
 
-  /// Label of an older operator's node-metadata ConfigMaps: the NodeWright.
+  /// Label of the Skyhook operator's node-metadata ConfigMaps: the Skyhook's name.
   public static final String LEGACY_NODE_METADATA = LEGACY_PREFIX + "skyhook-node-meta";
 
   /// `reportingController` of our events.
   public static final String REPORTING_CONTROLLER = PREFIX + "operator";
 
-  /// Value of every switch.
+  /// The only value that enables a boolean label or annotation.
   public static final String TRUE = "true";
 
   private Keys() {}
 
-  /// Annotation of a Node: what is recorded of each package, the source of truth.
+  /// Node annotation: JSON with each package's stage and state. This is the source of truth.
   public static String nodeState(String nodeWright) {
     return NODE_STATE + nodeWright;
   }
 
-  /// Annotation and label of a Node: its status.
+  /// Node annotation and label: the node's status for this NodeWright.
   public static String status(String nodeWright) {
     return STATUS + nodeWright;
   }
 
-  /// Annotation of a Node: operator that last wrote its record.
+  /// Node annotation: the API level of the operator that last wrote [#nodeState].
   public static String version(String nodeWright) {
     return VERSION + nodeWright;
   }
 
-  /// Annotation of a Node: the NodeWright holds a cordon; presence counts.
+  /// Node annotation: present while the NodeWright keeps the node cordoned.
   public static String cordon(String nodeWright) {
     return CORDON + nodeWright;
   }
 
-  /// Annotation of a Node: when its drain began.
+  /// Node annotation: when the drain started.
   public static String drainStart(String nodeWright) {
     return DRAIN_START + nodeWright;
   }
 
-  /// Annotation of a Node: pods that block its drain.
+  /// Node annotation: the pods that block the drain.
   public static String drainBlocked(String nodeWright) {
     return DRAIN_BLOCKED + nodeWright;
   }
 
-  /// Annotation of a Node: an own reboot that must not run again.
+  /// Node annotation: while `REAPPLY_ON_REBOOT` reapplies packages, identifies the reboots that
+  /// have already happened and must not run again.
   public static String rebooted(String nodeWright) {
     return REBOOTED + nodeWright;
   }
 
-  /// Annotation of a Node: the NodeWright has managed it, and what its host has. Survives a reset.
+  /// Node annotation: the packages that the NodeWright has installed on the host. Unlike
+  /// [#nodeState], it survives a reset.
   public static String managed(String nodeWright) {
     return MANAGED + nodeWright;
   }
 
-  /// Annotation of a Node: its node order, batch and last handled boot.
+  /// Node annotation: JSON with the node's rollout order, batch and last handled boot ID.
   public static String rollout(String nodeWright) {
     return ROLLOUT + nodeWright;
   }
 
-  /// Annotation of a Node: it was tainted as new with that taint. A taint key that does not fit
-  /// into an annotation name, because of its prefix or length, is shortened and hashed.
+  /// Node annotation: present if the operator added this taint when the node was new. A taint key
+  /// that does not fit into an annotation name, because of its prefix or length, is shortened and
+  /// hashed.
   public static String autoTaint(String taintKey) {
     String marker = "autoTaint_";
     int room = 63 - marker.length();
@@ -270,12 +279,12 @@ public final class Keys {
     return PREFIX + marker + (fits ? taintKey : Names.hashed(room, taintKey));
   }
 
-  /// Type of a Node's condition: not complete yet.
+  /// Node condition type: true while the NodeWright is not complete on the node.
   public static String notReady(String nodeWright) {
     return PREFIX + nodeWright + "/NotReady";
   }
 
-  /// Type of a Node's condition: a package fails.
+  /// Node condition type: true while one of the NodeWright's packages is erroring or unknown.
   public static String erroring(String nodeWright) {
     return PREFIX + nodeWright + "/Erroring";
   }

@@ -11,11 +11,11 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/// Names of the objects we create, and label values. A name is the claim by which two passes find
-/// that they mean the same object.
+/// Names and label values of the objects that the operator creates. They are deterministic, so a
+/// repeated reconcile cannot create a duplicate.
 public final class Names {
 
-  /// Volume of the host's root in every Pod of ours.
+  /// The name of the hostPath volume for `/` in stage and interrupt pods.
   public static final String ROOT_VOLUME = "root-mount";
 
   private static final int LABEL_MAX = 63;
@@ -24,20 +24,21 @@ public final class Names {
 
   private Names() {}
 
-  /// The parts joined, cut, and made distinct by a hash that is always there.
+  /// Joins the parts into a DNS-safe name of at most `max` characters. It always ends in a hash, so
+  /// truncated names stay distinct.
   public static String hashed(int max, String... parts) {
     String joined = onlyHyphens(String.join("-", parts));
     String kept = joined.substring(0, Math.min(joined.length(), max - HASH_DIGITS - 1));
     return (kept + "-" + hash(joined)).toLowerCase(Locale.ROOT);
   }
 
-  /// A text as a label value.
+  /// Makes text usable as a label value: replaces `+`, and hashes it if it exceeds 63 characters.
   public static String labelValue(String text) {
     String replaced = text.replace('+', '-');
     return replaced.length() > LABEL_MAX ? hashed(LABEL_MAX, replaced) : replaced;
   }
 
-  /// Value of the label `package`.
+  /// The value of the [Keys#PACKAGE] label.
   public static String packageLabel(PackageRef ref) {
     return labelValue(ref.name() + "-" + ref.version());
   }
@@ -49,7 +50,8 @@ public final class Names {
         LABEL_MAX, key.nodeWright(), ref.name(), ref.version(), key.stage().word(), key.node());
   }
 
-  /// Name of an interrupt Job: no package, so that one interrupt of a type runs at a time.
+  /// Name of an interrupt Job. It omits the package, so that only one interrupt of a type runs on
+  /// the node at a time.
   ///
   /// @param stage `interrupt` or `uninstall-interrupt`
   public static String interruptJob(
@@ -57,35 +59,35 @@ public final class Names {
     return hashed(LABEL_MAX, nodeWright, stage.word(), type.word(), node);
   }
 
-  /// Name of the node-metadata ConfigMap.
   public static String metadataConfigMap(String nodeWright, String node) {
     return hashed(CONFIG_MAP_MAX, nodeWright, node, "metadata");
   }
 
-  /// Volume of the node-metadata ConfigMap.
+  /// Name of the volume that mounts the node-metadata ConfigMap.
   public static String metadataVolume(String node) {
     return hashed(LABEL_MAX, "metadata", node);
   }
 
-  /// Name of a package's ConfigMap: dots kept, neither hashed nor cut.
+  /// Name of a package's ConfigMap. Unlike the other names, it keeps dots and is neither hashed nor
+  /// truncated.
   public static String packageConfigMap(String nodeWright, PackageRef ref) {
     return (nodeWright + "-" + ref.name() + "-" + ref.version())
         .replace('+', '-')
         .toLowerCase(Locale.ROOT);
   }
 
-  /// Volume of a package's ConfigMap.
+  /// Name of the volume that mounts a package's ConfigMap. Avoids a clash with [#ROOT_VOLUME].
   public static String packageVolume(String packageName) {
     return packageName.equals(ROOT_VOLUME) ? ROOT_VOLUME + "-config" : packageName;
   }
 
-  /// Identity of a NodeWright at one generation: value of the annotation `resource-id`, and part of
-  /// the agent's names.
+  /// Identifies one generation of a NodeWright. It is the value of [Keys#RESOURCE_ID], and part of
+  /// the agent's `SKYHOOK_RESOURCE_ID`.
   public static String resourceId(String nodeWright, String uid, long generation) {
     return ResourceId.of(nodeWright, uid, generation);
   }
 
-  /// Value of `SKYHOOK_RESOURCE_ID`.
+  /// The value of the agent's `SKYHOOK_RESOURCE_ID` environment variable.
   public static String packageResourceId(
       String nodeWright, String uid, long generation, PackageRef ref) {
     return ResourceId.ofPackage(nodeWright, uid, generation, ref);

@@ -1,6 +1,6 @@
-/// What everything that touches a cluster agrees on: every key, every taint and every object name.
-/// The subjects below this package hold the stored kinds and turn stored objects into the engine's
-/// records and back. Nothing here decides anything.
+/// The keys and object names shared by everything that accesses a cluster. The subpackages define
+/// the custom resources, and convert between Kubernetes objects and the engine's records. Rollout
+/// decisions belong to the engine.
 @NullMarked
 package io.nodewright.api;
 

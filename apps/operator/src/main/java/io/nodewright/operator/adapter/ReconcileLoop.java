@@ -18,11 +18,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /// Drives the controller with the Java Operator SDK, which watches NodeWrights, runs reconciles on
-/// one thread and keeps their requeue timers. Its finalizers, leases and retries are not used.
+/// one thread and keeps their requeue timers. The SDK's finalizers, leader election and retries are
+/// not used.
 public final class ReconcileLoop {
   private final Operator framework;
 
-  /// Sends nothing before [#start].
+  /// Configures the SDK. No request is sent before [#start].
   public ReconcileLoop(KubernetesClient client, Controller controller) {
     ExecutorService executor =
         Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("pass").factory());

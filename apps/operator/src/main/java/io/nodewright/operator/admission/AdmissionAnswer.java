@@ -11,11 +11,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The answer to a request.
+/// The response to an admission request.
 ///
-/// @param refusal why it is refused; empty when it is not
-/// @param warnings what the writer is told
-/// @param additions what the object lacks
+/// @param refusal the denial message; empty if the request is allowed
+/// @param additions defaults to patch into the object
 record AdmissionAnswer(
     String refusal, List<String> warnings, List<PolicyDefaults.Addition> additions) {
 
@@ -40,13 +39,13 @@ record AdmissionAnswer(
     return new AdmissionAnswer("", List.of(), additions);
   }
 
-  /// This answer with further warnings.
+  /// A copy with these warnings appended.
   AdmissionAnswer warning(List<String> more) {
     return new AdmissionAnswer(
         refusal, Stream.concat(warnings.stream(), more.stream()).toList(), additions);
   }
 
-  /// The AdmissionReview that is sent.
+  /// Serializes this response as an AdmissionReview.
   byte[] json(String uid) {
     Map<String, Object> response = new LinkedHashMap<>();
     response.put("uid", uid);

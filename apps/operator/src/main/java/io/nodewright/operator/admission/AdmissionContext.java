@@ -6,9 +6,9 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.util.Collection;
 import java.util.function.Supplier;
 
-/// What the webhooks use of the rest of the operator.
+/// The dependencies of the webhooks on the rest of the operator.
 ///
-/// @param nodes every node, as it was last seen
-/// @param probe evaluates `node` checks
+/// @param nodes all cached nodes
+/// @param probe evaluates a MaintenancePolicy's `node` health checks
 public record AdmissionContext(
     Supplier<Collection<NodeView>> nodes, EngineSettings settings, HealthProbe probe) {}

@@ -6,19 +6,18 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The request of an `admission.k8s.io/v1` AdmissionReview.
 ///
-/// @param uid to be repeated in the answer
 /// @param operation `CREATE`, `UPDATE` or `DELETE`
-/// @param name of the object; empty on a create that leaves it to the server
-/// @param object as it would be stored; missing on a deletion
-/// @param oldObject as it is stored; missing on a create
+/// @param name the object's name; empty on a create that uses `generateName`
+/// @param object the new object; missing on a delete
+/// @param oldObject the stored object; missing on a create
 record AdmissionRequest(
     String uid, String operation, String name, JsonNode object, JsonNode oldObject) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
-  /// Reads a review.
+  /// Parses a request body.
   ///
-  /// @throws IllegalArgumentException when it is none
+  /// @throws IllegalArgumentException if it is not an AdmissionReview
   static AdmissionRequest read(byte[] body) {
     JsonNode review;
     try {

@@ -14,12 +14,12 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The HTTPS server that API servers call.
+/// The HTTPS server for the admission webhooks.
 final class AdmissionServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(AdmissionServer.class);
 
-  /// Both objects of an update, as large as etcd takes them, and what is around them.
+  /// Fits an update's old and new object at etcd's size limit, plus the AdmissionReview envelope.
   private static final int LONGEST = 8 << 20;
 
   private static final int LAST_ANSWERS_SECONDS = 2;
@@ -28,44 +28,42 @@ final class AdmissionServer implements AutoCloseable {
   private final AtomicBoolean draining = new AtomicBoolean();
 
   static {
-    // An API server that writes a request while we close its idle connection reports a failed
-    // webhook, and does not try again: the client is to close first.
+    // Let the client close idle connections first. If we close one while the API server is writing
+    // a request, it reports a failed webhook and does not retry.
     System.setProperty("sun.net.httpserver.idleInterval", "3600");
     System.setProperty("sun.net.httpserver.maxIdleConnections", "1000");
-    // Without it the end of an answer waits for the client's acknowledgement of the beginning.
+    // Without TCP_NODELAY, a response's last packet waits for the client to acknowledge the first.
     System.setProperty("sun.net.httpserver.nodelay", "true");
   }
 
-  /// Begins to serve.
+  /// Starts the server.
   ///
-  /// @param at where
-  /// @param tls has the certificate of the moment
-  /// @param answerers by path
-  /// @throws IOException when the port cannot be had
+  /// @param tls supplies the current certificate to each handshake
+  /// @param answerers the webhooks, by URL path
+  /// @throws IOException if the port cannot be bound
   AdmissionServer(Listen.At at, SSLContext tls, Map<String, Answerer> answerers)
       throws IOException {
     server = HttpsServer.create(at.address(), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(tls));
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    // The server's own answer about an unknown path resets the connection before a request is read.
+    // The JDK's default 404 does not read the request, which resets the connection.
     server.createContext("/", AdmissionServer::serveNothing);
     answerers.forEach(
         (path, answerer) -> server.createContext(path, exchange -> serve(exchange, answerer)));
     server.start();
   }
 
-  /// The port that is served.
   int port() {
     return server.getAddress().getPort();
   }
 
-  /// From now on each connection ends with the answer to its next request, so that clients come to
-  /// another replica before this one is gone.
+  /// Adds `Connection: close` to all further responses, so that clients reconnect to another
+  /// replica before this one stops.
   void drain() {
     draining.set(true);
   }
 
-  /// Ends; requests that are being answered still are.
+  /// Stops the server, giving requests in flight a short time to finish.
   @Override
   public void close() {
     server.stop(LAST_ANSWERS_SECONDS);

@@ -1,10 +1,10 @@
 package io.nodewright.operator.admission;
 
-/// What one webhook says to requests.
+/// One mutating or validating webhook.
 @FunctionalInterface
 interface Answerer {
 
-  /// The answer; a failure that is not the writer's is thrown, and the API server refuses the
+  /// Responds to a request. An internal error is thrown, which makes the API server reject the
   /// write.
   AdmissionAnswer answer(AdmissionRequest request);
 }

@@ -15,12 +15,14 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param timeout for all tasks together
 record BestEffort(Duration timeout) {
-  /// Fits into the API server's 10 s even after a rule's own lookup has timed out.
+  /// Fits within the API server's 10 s webhook timeout, even after a validation lookup has timed
+  /// out.
   static final BestEffort IN_ADMISSION = new BestEffort(Duration.ofSeconds(3));
 
   private static final Logger LOG = LoggerFactory.getLogger(BestEffort.class);
 
-  /// Runs the tasks in parallel and returns, in their order, the results that came in time.
+  /// Runs the tasks in parallel, and returns the results of those that succeeded in time, in task
+  /// order.
   <T> List<T> results(List<Callable<T>> tasks) {
     // A busy virtual thread is not preempted, so it could keep the caller from timing out.
     ExecutorService threads =

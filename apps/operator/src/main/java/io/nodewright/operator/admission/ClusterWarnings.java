@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/// The warnings that depend on the cluster's nodes. One whose lookup fails is left out.
+/// Admission warnings that depend on the cluster's nodes. A warning is omitted if its lookup fails.
 record ClusterWarnings(AdmissionContext context, LookUps lookUps, BestEffort bestEffort) {
 
   List<String> ofNodeWright(NodeWright nodeWright) {
@@ -34,7 +34,7 @@ record ClusterWarnings(AdmissionContext context, LookUps lookUps, BestEffort bes
         .toList();
   }
 
-  /// The names of the policy's `node` checks that pass on a node today.
+  /// The names of the policy's `node` checks that currently pass on at least one sampled node.
   Set<String> passingChecks(Guardrails spec) {
     return checks().passing(spec, context.nodes().get());
   }

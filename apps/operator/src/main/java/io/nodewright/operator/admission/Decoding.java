@@ -6,16 +6,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// Turns the objects of requests into our kinds.
+/// Deserializes the objects in admission requests.
 final class Decoding {
 
   private static final KubernetesSerialization CLIENT = new KubernetesSerialization();
 
   private Decoding() {}
 
-  /// Reads an object.
-  ///
-  /// @throws Undecodable naming the field that cannot be read
+  /// @throws Undecodable naming the field that cannot be deserialized
   static <T> T read(JsonNode object, Class<T> kind) throws Undecodable {
     try {
       T read = CLIENT.unmarshal(object.toString(), kind);
@@ -45,7 +43,7 @@ final class Decoding {
     return String.valueOf(failure.getMessage());
   }
 
-  /// An object that is not one of its kind.
+  /// The JSON does not match the expected type.
   static final class Undecodable extends Exception {
     private static final long serialVersionUID = 1L;
 

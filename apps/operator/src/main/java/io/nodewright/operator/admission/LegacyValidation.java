@@ -11,12 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/// The validating webhook of a kind of the Skyhook API group.
+/// The validating webhook for a kind in the deprecated Skyhook API group.
 record LegacyValidation(LegacyKind kind, LookUps lookUps) implements Answerer {
 
   private static final String PATH = "/%s-skyhook-nvidia-com-v1alpha1-%s";
 
-  /// All webhooks of the group, by path.
+  /// All webhooks for the Skyhook API group, by URL path.
   static Map<String, Answerer> routes(LookUps lookUps) {
     return Map.of(
         PATH.formatted("mutate", "skyhook"),

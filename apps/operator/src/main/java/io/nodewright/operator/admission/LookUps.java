@@ -22,11 +22,10 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What the rules ask of the cluster: read when it is asked, since a cache may not know yet what
-/// was stored a moment ago.
+/// Live reads for the admission rules. A cache could miss an object that was created a moment ago.
 final class LookUps {
 
-  /// Well within the 10 s that the API server waits for us.
+  /// Well within the API server's 10 s webhook timeout.
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final KubernetesClient client;
@@ -58,7 +57,7 @@ final class LookUps {
         .map(PolicyViews::of);
   }
 
-  /// The policies in force: none if the CRD is missing or the operator may not list them.
+  /// All MaintenancePolicies; none if the CRD is missing or RBAC forbids listing them.
   ///
   /// @throws KubernetesClientException if the read fails otherwise
   List<MaintenancePolicyView> maintenancePolicies() {
@@ -80,9 +79,9 @@ final class LookUps {
     return Optional.ofNullable(client.nodes().withName(name).get());
   }
 
-  /// Names of the NodeWrights that name the policy.
+  /// Names of the NodeWrights that reference the DeploymentPolicy.
   ///
-  /// @throws KubernetesClientException when that cannot be said
+  /// @throws KubernetesClientException if the list fails
   List<String> usersOf(String policy) {
     return client.resources(NodeWright.class).list().getItems().stream()
         .filter(each -> names(each.getSpec(), policy))
@@ -90,7 +89,7 @@ final class LookUps {
         .toList();
   }
 
-  /// Reads an API path; a missing node if it is not found.
+  /// Reads an API path. Returns Jackson's `MissingNode` if it is not found.
   JsonNode json(String path) {
     return JsonMapper.shared().readTree(NullDefaults.text(client.raw(path)));
   }

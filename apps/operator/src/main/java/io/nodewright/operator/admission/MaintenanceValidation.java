@@ -65,8 +65,9 @@ record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements An
 
   private record ExpressionErrors(List<String> rejected, List<String> tolerated) {}
 
-  /// An expression may predate the type checks. If it is stored or works today, it is accepted, so
-  /// that a restore from a backup does not leave the nodes without their policy.
+  /// Tolerates type errors in an expression that is already stored or that passes on a node. It may
+  /// predate type checking, and rejecting it on a restore from backup would leave the nodes without
+  /// their policy.
   private ExpressionErrors expressionErrors(Guardrails spec, JsonNode old) {
     List<String> stored =
         old.at("/spec/healthChecks")

@@ -15,10 +15,10 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Tries a policy's `node` checks on a few of its nodes. A check that none of them passes is often
-/// a mistake, and would keep every slot.
+/// Tries a policy's `node` checks on a sample of its nodes. A check that none of them passes is
+/// often a mistake, and would keep nodes from ever releasing their slots.
 ///
-/// @param liveNode reads a Node, of which the cache keeps too little for a check
+/// @param liveNode reads a full Node, because the cache keeps too few fields for a check
 record NodeCheckWarnings(
     Function<String, Optional<Node>> liveNode, HealthProbe probe, BestEffort lookups) {
   private static final int SAMPLE_SIZE = 5;
@@ -26,7 +26,9 @@ record NodeCheckWarnings(
   /// @param failures by check name
   private record Result(String node, Map<String, String> failures) {}
 
-  /// @param nodes every node
+  /// One warning for each check that fails on every sampled node.
+  ///
+  /// @param nodes all nodes in the cluster
   List<String> of(Guardrails spec, Collection<NodeView> nodes) {
     List<Result> results = results(spec, nodes);
     if (results.isEmpty()) {

@@ -9,11 +9,11 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import java.util.List;
 import java.util.function.Function;
 
-/// `/validate-nodewright-nvidia-com-v1alpha1-nodewright`.
+/// The validating webhook for NodeWrights.
 ///
-/// @param recorded which nodes record which packages of the stored object
-/// @param policies whether a policy is there
-/// @param clusterWarnings the warnings about a new, valid spec that depend on the nodes
+/// @param recorded finds the nodes that have state for the stored object's packages
+/// @param policies whether a DeploymentPolicy exists, by name
+/// @param clusterWarnings the warnings about a new, valid spec that depend on the cluster's nodes
 record NodeWrightValidation(
     Function<NodeWright, RecordedPackages> recorded,
     Function<String, PolicyPresence> policies,
@@ -23,7 +23,7 @@ record NodeWrightValidation(
   @Override
   public AdmissionAnswer answer(AdmissionRequest request) {
     if (request.deletes()) {
-      return AdmissionAnswer.adding(List.of()); // not asked for; the finalizer decides
+      return AdmissionAnswer.adding(List.of()); // the finalizer handles deletes
     }
     NodeWright written;
     try {
@@ -50,7 +50,7 @@ record NodeWrightValidation(
         stored, written, new Surroundings(recorded.apply(stored), policies));
   }
 
-  /// One that cannot be read was stored while nobody asked us; it must still be changed.
+  /// An undecodable stored object bypassed the webhook. Treat it as empty, so that it can be fixed.
   private static NodeWright stored(AdmissionRequest request) {
     try {
       return Decoding.read(request.oldObject(), NodeWright.class);

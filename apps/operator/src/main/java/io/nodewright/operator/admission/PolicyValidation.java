@@ -5,9 +5,9 @@ import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import java.util.List;
 import java.util.function.Function;
 
-/// `/validate-nodewright-nvidia-com-v1alpha1-deploymentpolicy`.
+/// The validating webhook for DeploymentPolicies.
 ///
-/// @param users names of the NodeWrights that name a policy, as they are stored now
+/// @param users given a policy's name, lists the NodeWrights that reference it
 record PolicyValidation(Function<String, List<String>> users) implements Answerer {
 
   @Override
@@ -30,7 +30,7 @@ record PolicyValidation(Function<String, List<String>> users) implements Answere
     try {
       return Decoding.read(request.oldObject(), DeploymentPolicy.class);
     } catch (Decoding.Undecodable e) {
-      return new DeploymentPolicy(); // stored while nobody asked us; it must still be changed
+      return new DeploymentPolicy(); // it bypassed the webhook, and must remain fixable
     }
   }
 }

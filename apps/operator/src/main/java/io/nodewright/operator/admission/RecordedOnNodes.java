@@ -8,10 +8,10 @@ import java.util.Collection;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// What the selected nodes record of a NodeWright. Its status stands in only for nodes that this
-/// replica has not seen, because a status can be stale, truncated or lost.
+/// Reads a NodeWright's package state from the nodes that it selects. Its status is only a fallback
+/// for nodes that are not cached, because a status can be stale, truncated or lost.
 ///
-/// @param nodes every node, as it was last seen
+/// @param nodes all cached nodes
 public record RecordedOnNodes(Supplier<Collection<NodeView>> nodes)
     implements Function<NodeWright, RecordedPackages> {
 

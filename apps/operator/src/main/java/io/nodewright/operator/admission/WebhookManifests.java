@@ -5,16 +5,16 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/// The webhook configurations as they are installed.
+/// Renders the mutating and validating webhook configurations.
 public final class WebhookManifests {
 
   private WebhookManifests() {}
 
-  /// Both configurations as YAML, without anybody to trust.
+  /// Both configurations as YAML, without a `caBundle`.
   ///
-  /// @param fullname what the names of the configurations begin with
-  /// @param namespace of the Service
-  /// @param service that API servers call
+  /// @param fullname the prefix of the configurations' names
+  /// @param namespace the webhook Service's namespace
+  /// @param service the webhook Service's name
   public static String yaml(String fullname, String namespace, String service) {
     try (InputStream template = WebhookManifests.class.getResourceAsStream("/webhooks.yaml")) {
       if (template == null) {

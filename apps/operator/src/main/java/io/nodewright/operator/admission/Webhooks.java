@@ -14,21 +14,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The webhooks of one replica: the server, and its certificate. Every replica serves, whoever
-/// leads.
+/// Runs the admission server and manages its certificate. Every replica serves webhooks, not only
+/// the leader.
 public final class Webhooks implements AutoCloseable {
 
-  /// Where a webhook is called: `/<verb>-nodewright-nvidia-com-v1alpha1-<kind>`.
+  /// Format of a webhook's URL path. Takes `mutate` or `validate`, and the lower-case kind.
   private static final String PATH = "/%s-nodewright-nvidia-com-v1alpha1-%s";
 
   private final ServedCertificate served = new ServedCertificate();
   private final CertificateKeeper keeper;
   private final AdmissionServer server;
 
-  /// Begins to serve; handshakes fail until the first certificate is there.
+  /// Starts the server. TLS handshakes fail until the first certificate is loaded.
   ///
-  /// @param client for look-ups, the Secret and the webhook configurations
-  /// @throws IOException when the port cannot be had
+  /// @param client for admission lookups, the certificate Secret and the webhook configurations
+  /// @throws IOException if the port cannot be bound
   public Webhooks(
       Listen.At at,
       KubernetesClient client,
@@ -58,27 +58,26 @@ public final class Webhooks implements AutoCloseable {
     keeper.start();
   }
 
-  /// The port that is served.
   public int port() {
     return server.port();
   }
 
-  /// Serial number of the certificate that is served; empty before the first.
+  /// Serial number of the serving certificate; empty until one is loaded.
   public String certificate() {
     return served.serial();
   }
 
-  /// Whether API servers can call us.
+  /// Whether the serving certificate is valid and trusted by the webhook configurations.
   public boolean ready() {
     return keeper.ready();
   }
 
-  /// How many looks at the Secret and the configurations have ended well.
+  /// The number of successful certificate reconciles.
   public long looks() {
     return keeper.looks();
   }
 
-  /// Asks clients to go to another replica; requests are still answered.
+  /// Makes clients reconnect to another replica. Requests are still served.
   public void drain() {
     server.drain();
   }

@@ -1,5 +1,5 @@
-/// The webhooks: an HTTPS server that reads admission reviews, asks the rules of `api`, and
-/// answers. It looks up what the rules ask beside the object; it judges nothing itself.
+/// The admission webhooks: an HTTPS server that decodes AdmissionReviews, looks up the cluster
+/// state that they depend on, and applies the rules in `io.nodewright.api.admission`.
 @NullMarked
 package io.nodewright.operator.admission;
 

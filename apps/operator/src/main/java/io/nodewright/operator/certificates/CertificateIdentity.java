@@ -4,27 +4,26 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Whose certificate it is.
+/// Where the webhook certificate is stored, and which Service it is for.
 ///
-/// @param namespace the operator's
-/// @param secret name of the Secret that holds it
-/// @param service name of the Service that the API server calls
-/// @param names DNS names that the certificate needs
+/// @param namespace the operator's namespace
+/// @param secret name of the Secret that holds the certificate
+/// @param service name of the webhook Service
+/// @param names DNS names that the certificate must cover
 public record CertificateIdentity(
     String namespace, String secret, String service, SortedSet<String> names) {
 
-  /// The Service of the original's chart: a rollback's pods are still served by it.
+  /// The Service name in upstream's chart, which serves the webhooks again after a rollback.
   private static final String OLDER_SERVICE = "skyhook-operator-webhook-service";
 
-  /// Copies the names.
   public CertificateIdentity {
     names = Collections.unmodifiableSortedSet(new TreeSet<>(names));
   }
 
-  /// The identity with the default names.
+  /// An identity with the Service's standard DNS names.
   ///
-  /// @param domain of the cluster's DNS
-  /// @param legacy whether the older Service may still be called
+  /// @param domain the cluster's DNS domain
+  /// @param legacy whether to also cover the Skyhook chart's Service
   public static CertificateIdentity of(
       String namespace, String secret, String service, String domain, boolean legacy) {
     SortedSet<String> names = new TreeSet<>();

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps a certificate in service, in every replica alike. Each look reads the Secret and the
-/// webhook configurations anew, and does what is next: make a certificate, have it trusted, serve
-/// it once it is trusted, forget the old authority. What fails is tried again by the next look.
+/// Reconciles the webhook certificate, on every replica. Each reconcile reads the Secret and the
+/// webhook configurations and takes the next step: issue a certificate, inject its CA, serve it
+/// once it is trusted, or remove the old CA. The next reconcile retries any failure.
 public final class CertificateKeeper implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CertificateKeeper.class);
@@ -48,8 +48,8 @@ public final class CertificateKeeper implements AutoCloseable {
   private final AtomicLong looks = new AtomicLong();
   private String lastFailure = "";
 
-  /// @param client for Secrets and webhook configurations; its writes need no lease
-  /// @param served told of each certificate that is to be served
+  /// @param client for Secrets and webhook configurations; its writes do not require leadership
+  /// @param served receives each certificate to serve
   public CertificateKeeper(
       KubernetesClient client,
       CertificateIdentity identity,
@@ -67,14 +67,15 @@ public final class CertificateKeeper implements AutoCloseable {
     watches = new CertificateWatches(client, identity, wake::release);
   }
 
-  /// Begins to look.
+  /// Starts the watches and the reconcile thread.
   public void start() {
     watches.start();
     thread.start();
   }
 
-  /// Whether what is served is valid and every API server that calls us accepts it. Who has not
-  /// looked for as long as an old authority is trusted may serve one that nobody trusts.
+  /// Whether the serving certificate is valid and in every `caBundle`. False if no reconcile has
+  /// succeeded within the CA overlap period, because the certificate's CA may have been removed
+  /// since.
   public boolean ready() {
     ServingCertificate now = served.get();
     Instant time = clock.instant();
@@ -84,7 +85,7 @@ public final class CertificateKeeper implements AutoCloseable {
         && lastLook.plus(times.overlap()).isAfter(time);
   }
 
-  /// How many looks have ended well: one that grows no more tells of a keeper that is stuck.
+  /// The number of successful reconciles. It stops growing if the loop is stuck.
   public long looks() {
     return looks.get();
   }
@@ -111,7 +112,7 @@ public final class CertificateKeeper implements AutoCloseable {
       } catch (KubernetesClientException e) {
         pause = failed(e);
       } catch (RuntimeException e) {
-        // Ours, or the library's: what is served goes on, and so do we.
+        // Keep serving the current certificate and retry, even after an unexpected error.
         LOG.atError().setCause(e).log("failed to reconcile the webhook certificate");
         pause = AFTER_A_FAILURE;
       }
@@ -126,7 +127,7 @@ public final class CertificateKeeper implements AutoCloseable {
     }
   }
 
-  /// @return how long to wait for the next look
+  /// Reconciles once, and returns the delay until the next reconcile.
   private Duration look() {
     Instant began = clock.instant();
     WebhookTrust.Seen seen = webhooks.look();
@@ -151,7 +152,8 @@ public final class CertificateKeeper implements AutoCloseable {
     return pause;
   }
 
-  /// The Secret after what it needs was done; null when there is none.
+  /// Issues a certificate or removes old CAs, if needed. Returns the resulting Secret, or null if
+  /// there is none.
   private @Nullable Secret improved(@Nullable Secret stored, WebhookTrust.Seen seen, Instant now) {
     ServingCertificate readable = stored == null ? null : readable(stored);
     NextStep step =
@@ -177,14 +179,15 @@ public final class CertificateKeeper implements AutoCloseable {
     };
   }
 
-  /// Whether we were called once and no configuration is left: what is deleted then, by an
-  /// uninstall, is to stay away.
+  /// Whether our webhook configurations existed and are now all gone. That indicates an uninstall,
+  /// so a deleted Secret must not be recreated.
   private boolean abandoned(WebhookTrust.Seen seen) {
     return called && seen.bundles().isEmpty();
   }
 
-  /// A new certificate. Whoever is trusted stays so for the overlap, whatever became of the Secret:
-  /// other replicas serve in that name, and so do we until the new one is trusted.
+  /// Issues a certificate. CAs that are currently trusted stay in the bundle for the overlap
+  /// period, even if the Secret was lost, because replicas still serve certificates that they
+  /// signed.
   private ServingCertificate minted(WebhookTrust.Seen seen, Instant now) {
     ServingCertificate made = minting.mint(identity.names(), now, times.life());
     SequencedSet<X509Certificate> authorities = new LinkedHashSet<>(made.authorities());
@@ -192,8 +195,8 @@ public final class CertificateKeeper implements AutoCloseable {
     return new ServingCertificate(List.copyOf(authorities), made.chain(), made.key());
   }
 
-  /// Writes it in place of exactly what was read. Of two replicas that do so at the same time one
-  /// is refused, and goes by what the other wrote.
+  /// Creates the Secret, or updates it at the resourceVersion that was read. If two replicas race,
+  /// one gets a conflict and uses the other's certificate.
   private Secret written(@Nullable Secret before, ServingCertificate certificate, String why) {
     Secret after;
     if (before == null) {
@@ -242,13 +245,13 @@ public final class CertificateKeeper implements AutoCloseable {
 
   private Duration failed(KubernetesClientException e) {
     if (e.getCode() == CONFLICT) {
-      return AFTER_A_CONFLICT; // another replica was first
+      return AFTER_A_CONFLICT; // another replica wrote first
     }
     tell("failed to reconcile the webhook certificate: " + e.getMessage());
     return times.lookAgain().compareTo(AFTER_A_FAILURE) < 0 ? times.lookAgain() : AFTER_A_FAILURE;
   }
 
-  /// Says it once, until something else is to be said or a look succeeds.
+  /// Logs a warning, unless it repeats the previous one with no successful reconcile in between.
   private void tell(String failure) {
     if (!failure.equals(lastFailure)) {
       LOG.warn(failure);

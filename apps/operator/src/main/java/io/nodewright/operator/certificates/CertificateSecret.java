@@ -12,7 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/// The Secret that replicas share: `ca.crt`, `tls.crt`, `tls.key`.
+/// Reads and writes the TLS Secret that replicas share: `ca.crt`, `tls.crt` and `tls.key`.
 final class CertificateSecret {
 
   private static final String AUTHORITIES = "ca.crt";
@@ -21,9 +21,7 @@ final class CertificateSecret {
 
   private CertificateSecret() {}
 
-  /// What it holds.
-  ///
-  /// @throws UnusableCertificate when that cannot be served
+  /// @throws UnusableCertificate if the certificate or key is missing, malformed or mismatched
   static ServingCertificate read(Secret stored) throws UnusableCertificate {
     Map<String, String> data = NullDefaults.map(stored.getData());
     List<X509Certificate> chain = new ArrayList<>(Pem.certificates(bytes(data, CHAIN)));
@@ -39,13 +37,13 @@ final class CertificateSecret {
     return read;
   }
 
-  /// The Service that it was made for; empty when it does not say.
+  /// The Service that the certificate was issued for; empty if the annotation is missing.
   static String service(Secret stored) {
     return NullDefaults.text(
         NullDefaults.map(stored.getMetadata().getAnnotations()).get(Keys.SERVICE));
   }
 
-  /// The Secret with this content in place of what it had; labels and other annotations stay.
+  /// A copy of the Secret that holds this certificate. Labels and other annotations are kept.
   static Secret write(Secret into, ServingCertificate certificate, String service) {
     return new SecretBuilder(into)
         .editOrNewMetadata()
@@ -58,7 +56,7 @@ final class CertificateSecret {
         .build();
   }
 
-  /// One that does not exist yet.
+  /// A new TLS Secret without data.
   static Secret empty(String namespace, String name) {
     return new SecretBuilder()
         .withNewMetadata()

@@ -1,10 +1,10 @@
 package io.nodewright.operator.certificates;
 
-/// Who makes the serving certificate.
+/// Who issues the webhook certificate.
 public enum CertificateSource {
-  /// We do, and we tell the webhook configurations whom to trust.
+  /// The operator issues it, and injects the CA into the webhook configurations.
   OPERATOR,
-  /// Somebody else, such as cert-manager, who also fills in the trust; we serve what the Secret
-  /// holds.
+  /// Another tool, such as cert-manager, issues it and injects the CA. The operator only reads the
+  /// Secret.
   EXTERNAL
 }

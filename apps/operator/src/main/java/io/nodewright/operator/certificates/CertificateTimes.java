@@ -2,19 +2,18 @@ package io.nodewright.operator.certificates;
 
 import java.time.Duration;
 
-/// How long certificates live and what is waited for. All scale together: a test has seconds where
-/// a cluster has months.
+/// The timing of certificate rotation. Tests scale it down to seconds.
 ///
-/// @param life of a certificate; with less than a third left it is replaced
-/// @param overlap how long after a new certificate the old authority is still trusted; less than a
-///   third of the life
-/// @param settle how long the API servers are given to learn of a new authority before anything is
-///   served that needs it; less than the overlap
-/// @param lookAgain longest pause between two looks when nothing wakes
+/// @param life a certificate's lifetime; it is renewed when less than a third remains
+/// @param overlap how long the old CA stays trusted after a renewal; less than a third of the
+///   lifetime
+/// @param settle how long API servers get to load a new CA before its certificate is served; less
+///   than the overlap
+/// @param lookAgain the longest interval between reconciles
 public record CertificateTimes(
     Duration life, Duration overlap, Duration settle, Duration lookAgain) {
 
-  /// Those of a cluster.
+  /// The production values.
   public static final CertificateTimes STANDARD =
       new CertificateTimes(
           Duration.ofDays(365),
@@ -22,7 +21,7 @@ public record CertificateTimes(
           Duration.ofSeconds(15),
           Duration.ofSeconds(30));
 
-  /// Refuses times that leave a gap.
+  /// Rejects timings that would leave a served certificate untrusted.
   public CertificateTimes {
     if (settle.compareTo(overlap) >= 0 || overlap.multipliedBy(3).compareTo(life) >= 0) {
       throw new IllegalArgumentException(
@@ -31,7 +30,7 @@ public record CertificateTimes(
     }
   }
 
-  /// What is left of the life when a certificate is replaced.
+  /// The remaining lifetime at which a certificate is renewed.
   Duration renewal() {
     return life.dividedBy(3);
   }

@@ -8,8 +8,7 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.nodewright.api.Keys;
 import java.util.List;
 
-/// Wakes whenever the Secret or a labelled webhook configuration changes; what is there is read
-/// elsewhere.
+/// Triggers a certificate reconcile whenever the Secret or a labeled webhook configuration changes.
 final class CertificateWatches implements AutoCloseable {
 
   private final List<SharedIndexInformer<?>> informers;
@@ -48,7 +47,7 @@ final class CertificateWatches implements AutoCloseable {
   private static <T extends HasMetadata> SharedIndexInformer<T> informer(
       Informable<T> selection, Runnable wake) {
     SharedIndexInformer<T> informer = selection.runnableInformer(0);
-    informer.exceptionHandler((_, _) -> true); // for ever: an outage is not our end
+    informer.exceptionHandler((_, _) -> true); // retry through any outage
     informer.addEventHandler(new Alarm<>(wake));
     return informer;
   }

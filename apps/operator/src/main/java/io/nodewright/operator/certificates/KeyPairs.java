@@ -6,7 +6,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 
-/// Whether two keys are a pair.
+/// Checks that a private key matches a public key.
 public final class KeyPairs {
 
   private static final byte[] ANYTHING = "anything".getBytes(StandardCharsets.UTF_8);

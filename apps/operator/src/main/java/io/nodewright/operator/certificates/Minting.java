@@ -29,21 +29,18 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// Makes a certificate and the authority that vouches for it and for nothing else: the authority's
-/// key is forgotten at once.
+/// Issues a certificate together with a single-use CA, whose private key is discarded after
+/// signing.
 final class Minting {
 
   private static final int SERIAL_BITS = 120;
 
-  /// The API server's clock may be behind ours.
+  /// Subtracted from `notBefore`, because the API server's clock may be behind ours.
   private static final Duration BACKDATED = Duration.ofMinutes(5);
 
   private final SecureRandom random = new SecureRandom();
 
-  /// A new certificate for these names.
-  ///
-  /// @param names DNS names
-  /// @param now its life begins then
+  /// Issues a CA and a server certificate for these DNS names.
   ServingCertificate mint(SortedSet<String> names, Instant now, Duration life) {
     BigInteger serial = serial();
     X500Name issuer = name("nodewright-webhook-ca-" + serial.toString(Character.MAX_RADIX));
@@ -79,9 +76,9 @@ final class Minting {
     }
   }
 
-  /// A certificate that vouches for itself, for clients that verify none.
+  /// Issues a self-signed certificate, for clients that skip verification.
   ///
-  /// @param name DNS name and common name
+  /// @param name the DNS name and common name
   ServingCertificate selfSigned(String name, Instant now, Duration life) {
     X500Name self = name(name);
     KeyPair keys = keys();

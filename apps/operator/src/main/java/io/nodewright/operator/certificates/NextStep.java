@@ -4,27 +4,27 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;
 
-/// What the stored certificate needs. A pure function of what is stored and the time.
+/// The next step in rotating the stored certificate, as a pure function of the Secret and the time.
 sealed interface NextStep {
 
-  /// Nothing.
+  /// The certificate needs no change.
   record Keep() implements NextStep {}
 
-  /// A new certificate.
+  /// Issue a new certificate.
   ///
-  /// @param why for the log
+  /// @param why the reason to log
   record Mint(String why) implements NextStep {}
 
-  /// The authorities of older certificates go.
+  /// Remove the CAs of earlier certificates from the bundle.
   ///
-  /// @param stays the one that vouches for the certificate
+  /// @param stays the current certificate with only its own CA
   record EndOverlap(ServingCertificate stays) implements NextStep {}
 
-  /// The step for a certificate that can be read.
+  /// Chooses the step for a certificate that was parsed successfully.
   ///
-  /// @param madeFor the Service that it was made for
-  /// @param service ours
-  /// @param names the DNS names that are needed
+  /// @param madeFor the Service that it was issued for
+  /// @param service the configured webhook Service
+  /// @param names the required DNS names
   static NextStep of(
       ServingCertificate stored,
       String madeFor,

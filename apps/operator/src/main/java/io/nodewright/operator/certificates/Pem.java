@@ -20,14 +20,14 @@ import org.bouncycastle.util.encoders.DecoderException;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
-/// Certificates and keys as text.
+/// Encodes and decodes certificates and keys in PEM format.
 public final class Pem {
 
   private Pem() {}
 
-  /// All certificates of a text; empty for an empty text.
+  /// Parses all certificates in the text. Blank text has none.
   ///
-  /// @throws UnusableCertificate when it holds something else
+  /// @throws UnusableCertificate if the text is malformed
   static List<X509Certificate> certificates(byte[] text) throws UnusableCertificate {
     if (new String(text, StandardCharsets.UTF_8).isBlank()) {
       return List.of();
@@ -43,9 +43,9 @@ public final class Pem {
     }
   }
 
-  /// A private key, in PKCS#8 or in the older form of its algorithm.
+  /// Parses a private key in PKCS#8, PKCS#1 or EC format.
   ///
-  /// @throws UnusableCertificate when it is none
+  /// @throws UnusableCertificate if the text contains no valid key
   public static PrivateKey key(byte[] text) throws UnusableCertificate {
     try (PEMParser parser =
         new PEMParser(new StringReader(new String(text, StandardCharsets.UTF_8)))) {
@@ -64,7 +64,6 @@ public final class Pem {
     }
   }
 
-  /// Certificates as one text.
   static String of(Collection<X509Certificate> certificates) {
     StringBuilder text = new StringBuilder();
     for (X509Certificate each : certificates) {
@@ -77,7 +76,7 @@ public final class Pem {
     return text.toString();
   }
 
-  /// A private key in PKCS#8.
+  /// Encodes a private key as PKCS#8.
   static String of(PrivateKey key) {
     return of("PRIVATE KEY", key.getEncoded());
   }

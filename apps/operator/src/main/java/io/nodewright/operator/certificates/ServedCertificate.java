@@ -15,17 +15,15 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/// The certificate that handshakes get, exchanged while connections live on. Before the first one a
-/// handshake fails.
+/// Holds a TLS server's certificate, which can be replaced without closing connections. Handshakes
+/// fail until the first one is set.
 public final class ServedCertificate {
 
   private final AtomicReference<Held> held = new AtomicReference<>(new Held(null, null));
 
-  /// What handshakes may ask for.
-  ///
-  /// @param current what new handshakes get
-  /// @param previous what a handshake may be in the middle of: it asks for the chain and for the
-  ///   key, one after the other
+  /// @param current the certificate for new handshakes
+  /// @param previous kept for handshakes in progress, which fetch the chain and the key in separate
+  ///   calls
   private record Held(@Nullable ServingCertificate current, @Nullable ServingCertificate previous) {
 
     @Nullable ServingCertificate called(@Nullable String alias) {
@@ -36,17 +34,16 @@ public final class ServedCertificate {
     }
   }
 
-  /// One that is made now, vouches for itself and lives in this process alone.
+  /// Starts with a new self-signed certificate that exists only in memory.
   ///
-  /// @param name DNS name that it is for
-  /// @param now its life begins then
+  /// @param name the certificate's DNS name
   public static ServedCertificate selfSigned(String name, Instant now, Duration life) {
     ServedCertificate served = new ServedCertificate();
     served.set(new Minting().selfSigned(name, now, life));
     return served;
   }
 
-  /// What a TLS server is made with.
+  /// A server TLS context that always presents the current certificate.
   public SSLContext context() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
@@ -57,7 +54,7 @@ public final class ServedCertificate {
     }
   }
 
-  /// Serial number of the certificate that is served, in hexadecimal; empty before the first.
+  /// The current certificate's serial number in hexadecimal; empty until one is set.
   public String serial() {
     ServingCertificate served = get();
     return served == null ? "" : alias(served);

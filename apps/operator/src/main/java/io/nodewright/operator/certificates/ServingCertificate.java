@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// A certificate with its key, and the authorities that its Secret tells to trust.
+/// The parsed contents of a TLS Secret.
 ///
-/// @param authorities the newest first; empty where the Secret names none
-/// @param chain what is served, the leaf first; never empty
-/// @param key of the leaf
+/// @param authorities the CA bundle, newest first; empty if the Secret has none
+/// @param chain the leaf first; never empty
+/// @param key the leaf's private key
 record ServingCertificate(
     List<X509Certificate> authorities, List<X509Certificate> chain, PrivateKey key) {
 
@@ -33,17 +33,16 @@ record ServingCertificate(
     return leaf().getNotAfter().toInstant();
   }
 
-  /// Whether its dates hold then.
   boolean validAt(Instant now) {
     return !now.isBefore(leaf().getNotBefore().toInstant()) && now.isBefore(expiry());
   }
 
-  /// Whether one of the authorities vouches for it then.
+  /// Whether the chain is signed by one of these CAs that has not expired.
   boolean vouchedForBy(Collection<X509Certificate> trusted, Instant now) {
     return trusted.stream().anyMatch(authority -> vouches(authority, chain.getLast(), now));
   }
 
-  /// The DNS names that it is for.
+  /// The DNS subject alternative names.
   SortedSet<String> names() {
     SortedSet<String> names = new TreeSet<>();
     try {
@@ -54,7 +53,7 @@ record ServingCertificate(
             .forEach(each -> names.add(String.valueOf(each.get(1))));
       }
     } catch (CertificateParsingException e) {
-      return new TreeSet<>(); // for nobody, as far as we can read it
+      return new TreeSet<>(); // unparsable names match no host
     }
     return names;
   }

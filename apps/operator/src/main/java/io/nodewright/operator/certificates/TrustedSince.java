@@ -3,16 +3,16 @@ package io.nodewright.operator.certificates;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Since when the newest certificate has been seen trusted without a break.
+/// Tracks how long the newest certificate has been continuously trusted by the webhook
+/// configurations.
 final class TrustedSince {
 
   private @Nullable ServingCertificate of;
   private Instant since = Instant.MAX;
 
-  /// Notes what was seen.
+  /// Records an observation.
   ///
-  /// @param trusted whether it is trusted now
-  /// @return since when; now when that began just now or does not hold
+  /// @return when the certificate became trusted; `now` if it is not trusted
   Instant since(ServingCertificate certificate, boolean trusted, Instant now) {
     boolean same = of != null && of.leaf().equals(certificate.leaf());
     if (!trusted || !same || since.equals(Instant.MAX)) {

@@ -1,6 +1,6 @@
 package io.nodewright.operator.certificates;
 
-/// The content of a Secret cannot be served.
+/// A certificate or private key is missing, malformed or mismatched.
 public final class UnusableCertificate extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -18,9 +18,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
-/// The webhook configurations as the API server has them: which entries call us, and whom they
-/// trust. Ours are the entries that call our Service, in a configuration with our label; no other
-/// entry is ever changed.
+/// Reads and injects the `caBundle` of the operator's webhooks: those that call its Service, in a
+/// configuration with its label. Other webhooks are never changed.
 final class WebhookTrust {
 
   private final KubernetesClient client;
@@ -31,27 +30,27 @@ final class WebhookTrust {
     this.identity = identity;
   }
 
-  /// What was seen.
+  /// A snapshot of the labeled webhook configurations.
   ///
-  /// @param bundles the trust of each of our entries, as text; empty where nothing is trusted yet
-  /// @param othersHere whether a labelled entry calls another Service of our namespace
+  /// @param bundles the PEM `caBundle` of each of our webhooks; an empty string if it is unset
+  /// @param othersHere whether a labeled webhook calls another Service in our namespace
   record Seen(List<String> bundles, boolean othersHere) {
     Seen {
       bundles = List.copyOf(bundles);
     }
 
-    /// Whether a new certificate is ours to make: not while all that is called here is another
-    /// Service, whose pods would make theirs in turn.
+    /// False if the webhooks call only another Service in this namespace. Its pods and ours would
+    /// keep replacing each other's certificate.
     boolean mayMint() {
       return !bundles.isEmpty() || !othersHere;
     }
 
-    /// Whether each of our entries would accept the certificate.
+    /// Whether all of our webhooks trust the certificate.
     boolean accepts(ServingCertificate certificate, Instant now) {
       return bundles.stream().allMatch(each -> certificate.vouchedForBy(authorities(each), now));
     }
 
-    /// Every authority that one of our entries trusts, unless it has expired.
+    /// Every unexpired CA in any of the bundles.
     List<X509Certificate> trusted(Instant now) {
       return bundles.stream()
           .flatMap(each -> authorities(each).stream())
@@ -69,9 +68,9 @@ final class WebhookTrust {
     }
   }
 
-  /// Reads all labelled configurations.
+  /// Reads all labeled webhook configurations.
   ///
-  /// @throws io.fabric8.kubernetes.client.KubernetesClientException when they cannot be read
+  /// @throws io.fabric8.kubernetes.client.KubernetesClientException if a list fails
   Seen look() {
     List<String> ours = new ArrayList<>();
     boolean others = false;
@@ -86,12 +85,12 @@ final class WebhookTrust {
     return new Seen(ours, others);
   }
 
-  /// Makes each of our entries trust exactly this; writes only what differs.
+  /// Sets the `caBundle` of each of our webhooks, where it differs.
   ///
-  /// @param bundle certificates of authorities, as text
+  /// @param bundle CA certificates in PEM format
   /// @return whether anything was written
-  /// @throws io.fabric8.kubernetes.client.KubernetesClientException when one cannot be written; a
-  ///   conflict is for the next look
+  /// @throws io.fabric8.kubernetes.client.KubernetesClientException if an update fails; the next
+  ///   reconcile retries conflicts
   boolean inject(String bundle) {
     boolean written = false;
     for (ValidatingWebhookConfiguration each : validating()) {

@@ -1,6 +1,6 @@
-/// The serving certificate of the webhooks: when a new one is made, how it is made, how it reaches
-/// the API server's trust before it is served, and when the old authority is forgotten. Any replica
-/// does all of it, without a lease: the version of the Secret decides between them.
+/// Issues and rotates the webhook certificate. A new CA is injected into the webhook configurations
+/// before its certificate is served, and the old CA is removed later. Every replica does this
+/// without leader election; the Secret's resourceVersion resolves races.
 @NullMarked
 package io.nodewright.operator.certificates;
 

@@ -35,10 +35,10 @@ final class CheckerTree {
   /// Replaces `==` and `!=` with a call that takes anything, for [TypeCheck] to examine.
   static final String EQUALITY = "@equality";
 
-  /// Likewise for `in`.
+  /// Replaces the `in` operator with a call that takes anything, for [TypeCheck] to examine.
   static final String MEMBERSHIP = "@membership";
 
-  /// Wraps what a macro iterates over.
+  /// Wraps the list, map or object that a CEL macro iterates over.
   static final String RANGE = "@range";
 
   /// Wraps a default value, which then has the type of the value that it stands in for.

@@ -9,27 +9,27 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Prices the steps of an evaluation, in elements and characters. CEL's iteration limit alone would
-/// let a short expression double a string until the heap is full.
+/// Estimates the cost of each step of a CEL evaluation, in elements and characters. CEL's iteration
+/// limit alone would let a short expression double a string until the heap is full.
 final class Cost {
   static final long LIMIT = 1_000_000;
 
-  /// Comparisons allocate nothing, so this many of characters cost as much as one computed value.
+  /// Character comparisons per unit of cost. They are cheap, because they allocate nothing.
   private static final long COMPARISONS = 100;
 
-  /// Likewise for comparisons of list elements, which are slower.
+  /// List element comparisons per unit of cost. They are slower than character comparisons.
   private static final long ELEMENT_COMPARISONS = 10;
 
   /// The longest number that one formatting clause can print, with 100 decimals.
   private static final long LONGEST_CLAUSE = 410;
 
-  /// Calls that return a value which was already paid for.
+  /// Calls that return an existing value, whose cost has already been counted.
   private static final Set<String> LOOKUPS =
       Set.of("_[_]", "_[?_]", "_?._", "or", "orValue", "value", "cel.@mapInsert");
 
   private Cost() {}
 
-  /// The price of a value that was just produced.
+  /// The cost of a value that was just computed.
   static long ofResult(CelExpr expr, Object value) {
     return switch (expr.getKind()) {
       case IDENT, SELECT -> count(value) / ELEMENT_COMPARISONS;
@@ -38,8 +38,8 @@ final class Cost {
     };
   }
 
-  /// The price of a call that is about to run. One call can allocate, or take, far more than the
-  /// size of its operands, so its result would be charged too late.
+  /// The cost of a call that is about to run. One call can use far more memory or time than the
+  /// size of its operands, so charging only for its result would be too late.
   ///
   /// @param operands the target, if any, and the arguments
   static long ofCall(String function, List<Object> operands) {

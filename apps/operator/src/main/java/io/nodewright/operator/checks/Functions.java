@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Collects CEL functions. CEL needs all overloads of a name at once, and quantities and versions
-/// share names.
+/// Collects CEL function definitions. CEL needs all overloads of a name at once, and the quantity
+/// and semver libraries share function names.
 final class Functions {
   static final Type<String> STRING = new Type<>(SimpleType.STRING, String.class);
   static final Type<Long> INT = new Type<>(SimpleType.INT, Long.class);
@@ -57,7 +57,7 @@ final class Functions {
     bind(name, CelFunctionBinding.from(nextBindingId(name), parameters, body));
   }
 
-  /// Defines the three comparisons of an ordered type.
+  /// Defines `isLessThan`, `isGreaterThan` and `compareTo` for an ordered type.
   <T extends Comparable<T>> void comparisons(Type<T> type) {
     member("isLessThan", type, type, SimpleType.BOOL, (a, b) -> a.compareTo(b) < 0);
     member("isGreaterThan", type, type, SimpleType.BOOL, (a, b) -> a.compareTo(b) > 0);

@@ -45,7 +45,8 @@ final class ListFunctions {
     to.bind("max", list, args -> extreme((List<?>) args[0], 1));
   }
 
-  /// Binds the searches under names of their own, because the string extension binds theirs.
+  /// Binds the list versions of `indexOf` and `lastIndexOf` under other names, because CEL's string
+  /// extension already binds these.
   static void addSearchesTo(CelBuilder cel) {
     List<Class<?>> parameters = List.of(List.class, Object.class);
     cel.addFunctionBindings(
@@ -55,7 +56,8 @@ final class ListFunctions {
             "@lastIndexOf", parameters, args -> (long) ((List<?>) args[0]).lastIndexOf(args[1])));
   }
 
-  /// The parsed tree, with each search of a list renamed as in [#addSearchesTo].
+  /// The parsed tree, with `indexOf` and `lastIndexOf` calls on lists renamed as in
+  /// [#addSearchesTo].
   static CelAbstractSyntaxTree bindSearches(
       CelAbstractSyntaxTree parsed, CelAbstractSyntaxTree checked) {
     CelMutableAst tree = CelMutableAst.fromCelAst(parsed);

@@ -10,7 +10,7 @@ import dev.cel.extensions.CelStringExtensions;
 import dev.cel.parser.CelStandardMacro;
 import java.util.EnumSet;
 
-/// The variable, types, functions and limits that node checks are written against.
+/// The CEL environment for `node` health checks: its variable, types, functions and limits.
 final class NodeEnvironment {
   static final int MAX_REGEX_PROGRAM = 1_000;
   static final NodeTypes TYPES = new NodeTypes();

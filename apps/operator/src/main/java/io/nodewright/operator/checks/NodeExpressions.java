@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Compiles and evaluates CEL expressions over a Node. CEL is loaded on first use of this class.
 public final class NodeExpressions {
-  /// Leaves room in a failure for the values that were read.
+  /// Leaves room in a failure message for the values that the expression read.
   private static final int MAX_ERROR = 150;
 
   private static final int MAX_CACHED = 256;
@@ -20,7 +20,7 @@ public final class NodeExpressions {
 
   private sealed interface Compilation {}
 
-  /// @param typeError why the expression runs without types; otherwise empty
+  /// @param typeError the type check's error, if the expression runs untyped; otherwise empty
   private record Valid(
       CelRuntime.Program program, Trace.Plan plan, String typeError, boolean misspelled)
       implements Compilation {}
@@ -37,8 +37,8 @@ public final class NodeExpressions {
     };
   }
 
-  /// Whether an expression that [#validate] rejects may still be right: it runs without types, and
-  /// misspells no field.
+  /// Whether an expression that [#validate] rejects may still be correct: it compiles without type
+  /// checking, and misspells no field.
   public static boolean mayWorkUntyped(String expression) {
     return compilation(expression) instanceof Valid valid && !valid.misspelled();
   }

@@ -20,8 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The CEL types of a Node's JSON. They are derived from the client's model, so they cover every
-/// field that it knows.
+/// The CEL types of a Node's JSON, derived by reflection from fabric8's Node class.
 final class NodeTypes implements CelTypeProvider {
   private static final Map<Type, CelType> SCALARS =
       Map.of(
@@ -61,7 +60,7 @@ final class NodeTypes implements CelTypeProvider {
     return Optional.ofNullable(objects.get(name));
   }
 
-  /// Walks the model's classes.
+  /// Derives CEL types from fabric8's model classes, recursively.
   private static final class Scan {
     private final SortedMap<String, CelType> objects = new TreeMap<>();
     private final SortedMap<String, String> fieldsByPath = new TreeMap<>();

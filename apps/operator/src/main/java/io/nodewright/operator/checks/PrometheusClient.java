@@ -24,7 +24,8 @@ record PrometheusClient(PrometheusSettings settings) {
   /// that marks a partial response.
   private static final String OPTIONAL_PARAMETERS = "limit=100&partial_response=false&";
 
-  /// What the query returned, or why it failed; empty only for a complete, empty result.
+  /// Runs the query and returns why the check fails. It passes only on a complete result with no
+  /// series.
   Optional<String> query(String query) {
     if (settings.url().isEmpty()) {
       return Optional.of(

@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/// The content of the mounted Secret. A key that it lacks is empty.
+/// The contents of the mounted Prometheus Secret. A missing key reads as an empty string.
 final class PrometheusCredentials {
   private final String token;
   private final String username;
@@ -45,7 +45,7 @@ final class PrometheusCredentials {
     return tls;
   }
 
-  /// What must never appear in a message.
+  /// The values to redact from messages.
   List<String> secrets() {
     return List.of(token, password, basic());
   }

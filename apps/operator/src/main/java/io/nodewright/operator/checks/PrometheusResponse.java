@@ -8,7 +8,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Interprets the answer of Prometheus, a compatible server, or a proxy in front of one.
+/// Interprets a response from Prometheus, a compatible server, or a proxy in front of one.
 record PrometheusResponse(HttpResponse<String> response, ServerText text) {
 
   /// Why the check fails; empty only for a complete, empty result.

@@ -35,16 +35,16 @@ final class Reads {
   /// Quoting these would rewrite the policy's status with every heartbeat.
   private static final List<String> VOLATILE = List.of(".lastHeartbeatTime", ".resourceVersion");
 
-  /// By path, oldest first; null for a missing value. An object is dropped when a part of it is
-  /// read.
+  /// The values read, by path, oldest first; null for a missing value. An object's entry is dropped
+  /// when one of its fields is read.
   private final SequencedMap<String, @Nullable Object> values = new LinkedHashMap<>();
 
-  /// The node's JSON, as maps that report their lookups.
+  /// The node's JSON, as maps that record each lookup.
   Object track(Node node) {
     return track(JSON.readValue(JSON.writeValueAsBytes(node), Map.class), List.of("node"), "");
   }
 
-  /// Notes the variable of a macro, if it has a scalar value. Objects report their own fields.
+  /// Records a CEL macro's loop variable if it is a scalar. Objects record their own field reads.
   void noteVariable(String name, @Nullable Object value) {
     if (value instanceof String || value instanceof Number || value instanceof Boolean) {
       values.putLast(name, value);
@@ -55,7 +55,8 @@ final class Reads {
     return values.containsValue(null);
   }
 
-  /// What was read, latest first: evaluation ends at the value that decides it.
+  /// Lists the values read, latest first, because evaluation stops at the value that decides the
+  /// result.
   Optional<String> describe() {
     return values.reversed().entrySet().stream()
         .limit(MAX_LISTED)
@@ -125,7 +126,7 @@ final class Reads {
         .orElse("");
   }
 
-  /// One field of each element, found without a lookup so that it does not count as read.
+  /// One field of each element. Avoids `Map.get`, which would record the field as read.
   private static List<Object> column(List<?> list, String field) {
     return list.stream()
         .flatMap(item -> item instanceof Map<?, ?> map ? map.entrySet().stream() : Stream.empty())
@@ -174,8 +175,8 @@ final class Reads {
       return get(key) != null;
     }
 
-    /// Notes the entry at which a macro ended. If the macro did not use the key, that is the first
-    /// entry with the value.
+    /// Records the entry at which a CEL macro stopped. If the macro did not use the key, takes the
+    /// first entry with the value.
     void noteEntry(@Nullable Object key, Object value) {
       entries.entrySet().stream()
           .filter(

@@ -16,7 +16,7 @@ import java.util.List;
 
 /// Kubernetes' regular expression library for CEL.
 final class RegexFunctions {
-  /// Beyond this estimate a pattern is not even compiled.
+  /// A pattern whose [#expandedSize] reaches this is rejected without being compiled.
   static final long MAX_EXPANDED = 100_000;
 
   private static final String TOO_LARGE =

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Makes a server's words fit for a status: one short line, without markup or the credentials that
-/// some proxies echo.
+/// Sanitizes a server's response for use in a status: one short line, without markup or the
+/// credentials that some proxies echo.
 final class ServerText {
   private static final int MAX_QUOTED = 256;
 
-  /// Error pages put their styles before their text.
+  /// Large enough to get past the style sheet at the top of an HTML error page.
   private static final int MAX_SCANNED = 8_192;
 
   private static final String HIDDEN = "[redacted]";
@@ -29,7 +29,7 @@ final class ServerText {
 
   private final List<String> secrets;
 
-  /// @param headers of the request; a value is secret if its header's name suggests so
+  /// @param headers the request's headers; a value is redacted if its name suggests a secret
   ServerText(List<String> credentials, Map<String, String> headers) {
     Stream<String> headerValues =
         headers.entrySet().stream()
@@ -44,12 +44,12 @@ final class ServerText {
             .toList();
   }
 
-  /// The start of the text; empty if it has no words.
+  /// The start of the text, sanitized; empty if nothing printable remains.
   String quote(String text) {
     String safe = text.strip();
     for (String secret : secrets) {
       safe = safe.replace(secret, HIDDEN);
-      // Cutting as we go bounds the growth from short secrets.
+      // Truncate on each iteration, because redacting a short secret lengthens the text.
       safe = safe.substring(0, Math.min(safe.length(), 16 * MAX_SCANNED));
     }
     safe = Utf8.shorten(safe, MAX_SCANNED);

@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Follows one evaluation. It enforces the cost limit, stops comparisons that escaped the type
-/// check, and notes which element decided a macro.
+/// Observes one CEL evaluation. It enforces the cost limit, rejects mismatched comparisons that
+/// escaped the type check, and records which element decided a macro.
 final class Trace implements CelEvaluationListener {
 
-  /// Where a listener has to act. CEL reports only results, so a call is about to run when its last
-  /// operand has one.
+  /// The calls and loops to intercept, by expression ID. CEL reports only results, so a call is
+  /// about to run when its last operand has been evaluated.
   record Plan(Map<Long, CelCall> callsByLastOperand, Map<Long, CelComprehension> loopsByStep) {
     static Plan of(CelAbstractSyntaxTree tree) {
       Map<Long, CelCall> calls = new HashMap<>();
@@ -41,7 +41,7 @@ final class Trace implements CelEvaluationListener {
     }
   }
 
-  /// Ends the evaluation.
+  /// Thrown to abort the evaluation.
   static final class Stopped extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -87,7 +87,8 @@ final class Trace implements CelEvaluationListener {
     }
   }
 
-  /// `||` and `&&` can absorb an error, so a stop is repeated until the evaluation has ended.
+  /// `||` and `&&` can absorb an error, so this is rethrown at every step until the evaluation
+  /// ends.
   void throwIfStopped() {
     if (!stopReason.isEmpty()) {
       throw new Stopped(stopReason);
@@ -99,7 +100,7 @@ final class Trace implements CelEvaluationListener {
   }
 
   private void beforeCall(CelCall call) {
-    // A namespace, such as the sets of sets.contains(), is a target without a result.
+    // Skip operands without a value, such as the namespace in sets.contains().
     List<Object> operands =
         operands(call).map(operand -> results.get(operand.id())).filter(Objects::nonNull).toList();
     charge(Cost.ofCall(call.function(), operands));
@@ -165,7 +166,7 @@ final class Trace implements CelEvaluationListener {
     }
   }
 
-  /// An error that `||` and `&&` may absorb, since the other operand then decides by itself.
+  /// Throws an error that `||` and `&&` may absorb, if the other operand alone decides the result.
   private void mismatch(String reason) {
     mismatch = reason;
     throw new Stopped(reason);

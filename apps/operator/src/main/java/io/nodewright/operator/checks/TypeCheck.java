@@ -79,13 +79,14 @@ final class TypeCheck {
     return checked;
   }
 
-  /// Whether the error is about a near miss of a field's name.
+  /// Whether the error is about a likely typo in a field name.
   static boolean isMisspelling(CelException error) {
     return error instanceof Mistake mistake && mistake.misspelling;
   }
 
-  /// Whether an operator that had no types for a Node accepted the expression. A policy may have
-  /// stored it, so it still runs, and [Trace] catches its mismatched comparisons.
+  /// Whether the expression compiles with `node` as an untyped map, as in earlier releases. A
+  /// stored policy may contain it, so it still runs, and [Trace] catches its mismatched
+  /// comparisons.
   static boolean passesUntyped(CelAbstractSyntaxTree parsed) {
     for (CelExpr expr :
         CelNavigableAst.fromAst(parsed).getRoot().allNodes().map(CelNavigableExpr::expr).toList()) {
@@ -139,7 +140,8 @@ final class TypeCheck {
     }
   }
 
-  /// `in` may test for a field that the model lacks, but not for a near miss of one that it has.
+  /// `in` may test for a field that the Node model lacks, unless it looks like a typo of a known
+  /// one.
   private static void requireNoTypo(String name, StructType object) throws CelException {
     if (!object.fieldNames().contains(name)
         && object.fieldNames().stream().anyMatch(field -> TypeHints.isTypoOf(name, field))) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Words type errors so that they say what to write instead.
+/// Rewrites CEL type errors so that they suggest a fix.
 final class TypeHints {
   private static final Pattern UNDEFINED_FIELD = Pattern.compile("undefined field '(.*)'");
   private static final Pattern NO_OVERLOAD =
@@ -56,7 +56,7 @@ final class TypeHints {
                 : "use " + String.join(" or ", similar));
   }
 
-  /// Whether a message of CEL's checker is about a near miss of a field's name.
+  /// Whether a message from CEL's checker is about a likely typo in a field name.
   static boolean isMisspelling(String message) {
     Matcher field = UNDEFINED_FIELD.matcher(message);
     return field.matches()

@@ -12,7 +12,7 @@ import io.nodewright.operator.settings.OperatorSettings;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/// The operator's client of the API server.
+/// Builds the operator's Kubernetes clients.
 public final class Connection {
 
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
@@ -25,7 +25,7 @@ public final class Connection {
 
   /// A client for the cluster that this process runs in, or that `KUBECONFIG` names.
   ///
-  /// @param requests told of each request
+  /// @param requests intercepts every request, for metrics
   public static KubernetesClient open(Interceptor requests) {
     return builder(config(), WATCH_IDLE_TIMEOUT)
         .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("metrics", requests))

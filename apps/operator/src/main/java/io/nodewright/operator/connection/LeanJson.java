@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.annotation.JsonDeserialize;
 
-/// The library's JSON, for a process that keeps little of much: passes over what no view is made
-/// of, and reads the object of a watch event at once as what it is. The library by itself makes a
-/// tree of it first, and the object from the tree.
+/// JSON deserialization that saves memory and CPU. It skips fields that the operator does not use,
+/// and decodes a watch event's object directly, where fabric8 would build a JSON tree first.
 final class LeanJson extends KubernetesSerialization {
 
-  /// An API server begins with these fields, in one order or the other.
+  /// The start of a watch event. The API server writes `kind` and `apiVersion` first, in either
+  /// order.
   private static final Pattern EVENT =
       Pattern.compile(
           "\\{\"type\":\"(\\w+)\",\"object\":(?=\\{\"(kind|apiVersion)\":\"([^\"\\\\]+)\",\"(kind|apiVersion)\":\"([^\"\\\\]+)\")");
@@ -44,7 +44,7 @@ final class LeanJson extends KubernetesSerialization {
     return super.unmarshal(json, type);
   }
 
-  /// @return null when it does not look like an event, or is of a kind that nobody registered
+  /// @return null if the JSON does not start like a watch event, or its kind is not registered
   private @Nullable WatchEvent event(String json) {
     Matcher begins = EVENT.matcher(json);
     int end = json.lastIndexOf('}');
@@ -65,7 +65,7 @@ final class LeanJson extends KubernetesSerialization {
     void setManagedFields(List<ManagedFieldsEntry> entries);
   }
 
-  /// Up to fifty with all their names, on each node.
+  /// Skips `status.images`, which lists up to 50 images on each node.
   @JsonIgnoreProperties("images")
   private interface WithoutImages {}
 }

@@ -1,5 +1,5 @@
-/// How the API server is spoken to: one HTTP client for the whole process, with the cipher and the
-/// JSON reading that cost least. Knows nothing of what is sent.
+/// The connection to the API server: one HTTP client for the whole process, tuned for low CPU and
+/// memory use. It contains no domain logic.
 @NullMarked
 package io.nodewright.operator.connection;
 

@@ -16,12 +16,11 @@ public final class Probes implements AutoCloseable {
 
   private final HttpServer server;
 
-  /// Begins to serve.
+  /// Starts the server.
   ///
-  /// @param at where
-  /// @param alive checks of `/healthz` by name
-  /// @param ready checks of `/readyz` by name
-  /// @throws IOException when the port cannot be had
+  /// @param alive the checks behind `/healthz`, by name
+  /// @param ready the checks behind `/readyz`, by name
+  /// @throws IOException if the port cannot be bound
   public Probes(
       Listen.At at,
       SortedMap<String, BooleanSupplier> alive,
@@ -34,7 +33,6 @@ public final class Probes implements AutoCloseable {
     server.start();
   }
 
-  /// The port that is served.
   public int port() {
     return server.getAddress().getPort();
   }

@@ -1,5 +1,5 @@
-/// What the kubelet asks: whether the process is alive, and whether it could do its work. Served
-/// over plain HTTP by the JDK's own server; a standby is ready too.
+/// The liveness and readiness probes, served over plain HTTP. A replica does not have to be the
+/// leader to be ready.
 @NullMarked
 package io.nodewright.operator.health;
 

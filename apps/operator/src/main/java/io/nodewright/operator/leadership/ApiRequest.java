@@ -26,8 +26,9 @@ final class ApiRequest {
     this.timeout = timeout;
   }
 
-  /// @param path below the API server's address, with a leading slash
-  /// @throws KubernetesClientException as the API server answered; with code 0 when it did not
+  /// @param path an API path with a leading slash
+  /// @throws KubernetesClientException with the response's status code, or 0 if there was no
+  ///   response
   String send(String method, String path, String contentType, String body) {
     String server = client.getMasterUrl().toString();
     HttpRequest request =
@@ -46,7 +47,7 @@ final class ApiRequest {
     return text;
   }
 
-  /// Waits for the whole answer: the library's time-out ends with its first byte.
+  /// Waits for the whole response. fabric8's own timeout ends at the first byte.
   private HttpResponse<byte[]> await(CompletableFuture<HttpResponse<byte[]>> answer) {
     try {
       return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -68,7 +69,7 @@ final class ApiRequest {
     return new KubernetesClientException(message, code, status);
   }
 
-  /// A proxy between us and the API server answers with something else.
+  /// Null if the body is not a Status, as when a proxy sends the error.
   private @Nullable Status status(String text) {
     try {
       return client.getKubernetesSerialization().unmarshal(text, Status.class);

@@ -7,8 +7,8 @@ import io.nodewright.controller.port.WriteFence;
 import io.nodewright.operator.connection.Connection;
 import java.time.Duration;
 
-/// The client for all of the leader's writes. A write starts only while the fence is open, and is
-/// aborted if the fence closes, which happens 5 s before the lease can pass to another replica.
+/// The client for all of the leader's writes. A write starts only while the [WriteFence] is open,
+/// and is aborted if it closes, which happens 5 s before another replica can acquire the lease.
 public final class FencedClient {
 
   /// Outlasts the API server's own 34 s limit on a write, so that slow admission webhooks delay our
@@ -28,13 +28,12 @@ public final class FencedClient {
     this.fence = fence;
   }
 
-  /// Sends one patch.
+  /// Sends one patch, and returns the patched object.
   ///
-  /// @param path below the API server's address, such as `/api/v1/nodes/gpu1/status`
-  /// @return the object as it is then
-  /// @throws FenceClosed when this process does not lead
-  /// @throws io.fabric8.kubernetes.client.KubernetesClientException as the API server answered;
-  ///   with code 0 when it did not
+  /// @param path an API path, such as `/api/v1/nodes/gpu1/status`
+  /// @throws FenceClosed if this replica is not the leader
+  /// @throws io.fabric8.kubernetes.client.KubernetesClientException with the response's status
+  ///   code, or 0 if there was no response
   public <T> T patch(String path, PatchType type, String body, Class<T> kind) {
     fence.check();
     String response = requests.send("PATCH", path, type.getContentType(), body);
@@ -48,15 +47,15 @@ public final class FencedClient {
     return json.unmarshal(requests.send(method, path, "application/json", json.asJson(body)));
   }
 
-  /// The client, for exactly one write that begins now.
+  /// Checks leadership and returns the client for writes. Call it again for each write.
   ///
-  /// @throws FenceClosed when this process does not lead
+  /// @throws FenceClosed if this replica is not the leader
   public KubernetesClient forWrite() {
     fence.check();
     return writer;
   }
 
-  /// The client, for a read.
+  /// The client for reads, which do not require leadership.
   public KubernetesClient forRead() {
     return reader;
   }

@@ -13,9 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A lock that opens the fence with each renewal of our own, and that judges another holder's lease
-/// by our own clock: it counts from when we first saw that renewal, so a holder whose clock runs
-/// behind is not deposed.
+/// A leader election lock that opens the [WriteFence] on each successful renewal. Another holder's
+/// lease is timed from when we first observed its renewal, so clock skew cannot expire it early.
 final class FencedLease implements Lock {
 
   private final Lock lease;
@@ -27,7 +26,7 @@ final class FencedLease implements Lock {
   private @Nullable LeaderElectionRecord lastSeen;
   private ZonedDateTime lastSeenAt = ZonedDateTime.now(ZoneOffset.UTC);
 
-  /// @param release takes our name off the lease; the library's own patch leaves it there
+  /// @param release clears the lease's `holderIdentity`, which fabric8's own patch fails to do
   FencedLease(
       Lock lease,
       WriteFence fence,
@@ -67,7 +66,7 @@ final class FencedLease implements Lock {
   @Override
   public void update(KubernetesClient client, LeaderElectionRecord wanted) {
     if (!Objects.equals(wanted.getHolderIdentity(), identity())) {
-      fence.close(); // before the lease is given away, not after: the next holder may be quick
+      fence.close(); // before the release, because the next leader may start at once
       release.accept(client);
       return;
     }

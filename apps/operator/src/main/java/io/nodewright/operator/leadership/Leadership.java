@@ -19,20 +19,21 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Competes for the reconcile lease, for ever: an election that ends starts again.
+/// Lease-based leader election. After losing the lease, the replica becomes a candidate again
+/// instead of exiting.
 public final class Leadership implements Leading {
 
-  /// Name of the lease.
+  /// The name of the Lease object.
   public static final String LEASE = "3c22c1ae.nvidia.com";
 
   /// How long a lease lasts after its last renewal.
   public static final Duration LEASE_DURATION = Duration.ofSeconds(15);
 
-  /// How long after a renewal the holder still acts.
+  /// How long after its last renewal the leader may still write.
   public static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
 
-  /// Shortest pause between tries. Who does not hold the lease waits up to 2.2 times as long, as
-  /// the library would have it: 2 s would be 4.4 s, too long for a hand-over within 3 s.
+  /// The minimum delay between attempts. fabric8's jitter makes candidates wait up to 2.2 times as
+  /// long, so the usual 2 s would not allow a handover within 3 s.
   public static final Duration RETRY_PERIOD = Duration.ofSeconds(1);
 
   /// Leaves time for a second attempt before the renew deadline.
@@ -48,12 +49,12 @@ public final class Leadership implements Leading {
   private final Thread thread =
       Thread.ofPlatform().daemon().name("leadership").unstarted(this::compete);
 
-  /// @param client whose connections are shared
-  /// @param namespace of the lease
-  /// @param identity of this process; another one's is never the same
-  /// @param fence opened by each renewal, made with [#RENEW_DEADLINE]
+  /// @param client a client whose connections are shared
+  /// @param namespace the Lease's namespace
+  /// @param identity unique to this process
+  /// @param fence opened by each renewal; must be created with [#RENEW_DEADLINE]
   /// @param healthy the lease is neither acquired nor renewed while this is false
-  /// @param onLeading called when the fence opens after it was closed
+  /// @param onLeading called each time the fence goes from closed to open
   public Leadership(
       KubernetesClient client,
       String namespace,
@@ -81,7 +82,8 @@ public final class Leadership implements Leading {
     thread.start();
   }
 
-  /// Ends the competition and gives the lease back, so that the next holder need not wait.
+  /// Leaves the election and releases the lease, so that the next leader need not wait for it to
+  /// expire.
   @Override
   public void close() {
     stopped.countDown();
@@ -92,7 +94,7 @@ public final class Leadership implements Leading {
     fence.close();
   }
 
-  /// Makes the lease nobody's, if it is still ours.
+  /// Clears the lease's holder, if it is still this replica.
   private static void release(KubernetesClient by, String namespace, String identity) {
     String patch =
         """
@@ -115,7 +117,8 @@ public final class Leadership implements Leading {
         CompletableFuture<?> running =
             new LeaderElector(client, config(ended::countDown), threads).start();
         election.set(running);
-        // A failure while the elector ends can keep its future open: its callback tells as well.
+        // The elector's future may never complete if stopping fails, so its callback also counts
+        // down.
         CompletableFuture<?> told = running.whenComplete((_, _) -> ended.countDown());
         ended.await();
         told.cancel(true);
@@ -132,7 +135,7 @@ public final class Leadership implements Leading {
   private LeaderElectionConfig config(Runnable onEnded) {
     LeaderCallbacks callbacks =
         new LeaderCallbacks(
-            () -> {}, // the fence's first opening tells more exactly
+            () -> {}, // onStartLeading is unused: the fence opening is the precise signal
             () -> {
               fence.close();
               if (stopped.getCount() > 0) {

@@ -1,18 +1,18 @@
 package io.nodewright.operator.leadership;
 
-/// How this process comes to lead.
+/// Determines when this replica is the leader.
 public interface Leading extends AutoCloseable {
 
-  /// Begins; returns at once.
+  /// Joins the election without blocking.
   void start();
 
-  /// Ends, and leaves the lead to others.
+  /// Leaves the election and gives up leadership.
   @Override
   void close();
 
-  /// Leads at once, for a process that is alone.
+  /// No election: this replica leads as soon as it starts.
   ///
-  /// @param onLeading called when it begins
+  /// @param onLeading called by [#start]
   static Leading alone(Runnable onLeading) {
     return new Leading() {
       @Override

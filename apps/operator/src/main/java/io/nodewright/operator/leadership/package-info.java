@@ -1,6 +1,6 @@
-/// Who may write: a lease in our namespace, and a fence that every write asks. A lost lease closes
-/// the fence and nothing else: the process, its caches and its probes live on, and the election
-/// starts again.
+/// Leader election, and the fence that blocks writes unless this replica holds the lease. Losing
+/// the lease only closes the fence: the process, its caches and its probes keep running, and it
+/// rejoins the election.
 @NullMarked
 package io.nodewright.operator.leadership;
 

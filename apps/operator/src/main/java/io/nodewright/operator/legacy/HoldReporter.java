@@ -10,7 +10,7 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reports holds in the status of the NodeWrights they affect, and in the log.
+/// Reports a [MigrationHold] in the log and in the status of each NodeWright that it blocks.
 final class HoldReporter {
 
   private static final Logger LOG = LoggerFactory.getLogger(HoldReporter.class);

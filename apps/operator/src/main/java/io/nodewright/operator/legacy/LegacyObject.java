@@ -15,16 +15,15 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(value = "spec", ignoreUnknown = true)
 public abstract class LegacyObject extends CustomResource<Void, LegacyObject.Rollout> {
 
-  /// What is kept of `status`.
+  /// The only field of `status` that is cached.
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Rollout(@Nullable String status) {}
 
-  /// A Skyhook.
   @Group(Keys.LEGACY_GROUP)
   @Version(Keys.API_VERSION)
   public static final class Skyhook extends LegacyObject {}
 
-  /// A DeploymentPolicy of the legacy group.
+  /// A DeploymentPolicy in the Skyhook API group.
   @Group(Keys.LEGACY_GROUP)
   @Version(Keys.API_VERSION)
   @Kind("DeploymentPolicy")

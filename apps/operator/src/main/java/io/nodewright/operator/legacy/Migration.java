@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the migration from the Skyhook API, and tells the reconcile loop what has to wait for it.
+/// Runs the migration from the Skyhook API, and decides which reconciles must wait for it.
 public final class Migration implements AutoCloseable {
 
-  /// How often holds are re-evaluated, from caches.
+  /// How often migration holds are re-evaluated. This only reads caches.
   public static final Duration RECHECK = Duration.ofSeconds(1);
 
   private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(30);
@@ -42,7 +42,7 @@ public final class Migration implements AutoCloseable {
   private Instant nextDiscovery = Instant.MIN;
   private int discoveryFailures;
 
-  /// Sends nothing. No NodeWright may be reconciled before [#start].
+  /// Sends no request. Every NodeWright is held until [#start] is called.
   public Migration(MigrationContext context) {
     this.context = context;
     this.state = new LegacyState(context);
@@ -104,7 +104,8 @@ public final class Migration implements AutoCloseable {
         .anyMatch(nodeWright -> takeover(nodeWright).adopting());
   }
 
-  /// Waits once for every takeover, because a Skyhook that is already deleted can have left pods.
+  /// Waits, once, until every NodeWright's adoption has ended, because even a deleted Skyhook can
+  /// have left pods running.
   private boolean occupiedNodesKnown() {
     if (!occupiedNodesKnown) {
       List<Takeover> started =

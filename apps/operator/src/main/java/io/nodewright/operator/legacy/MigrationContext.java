@@ -12,12 +12,11 @@ import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What the migration needs from the operator.
+/// The migration's dependencies on the rest of the operator.
 ///
 /// @param client for reads and watches
 /// @param writes for writes, which only the leader may make
 /// @param caches receive the result of every write, so that no reconcile sees older state
-/// @param settings the operator's
 /// @param instance this replica's name in events
 /// @param leading whether this replica leads and has synced its caches
 /// @param reconcileAll enqueues every NodeWright

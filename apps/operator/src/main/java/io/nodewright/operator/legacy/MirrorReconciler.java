@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Mirrors the objects of one legacy kind to the current API group. It never deletes a target.
+/// Mirrors each object of one legacy kind (the source) to the current API group (the target). It
+/// never deletes a target.
 abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S> {
 
   /// How soon a deleted target or a newly won lease is noticed. A resync only reads caches.
@@ -27,7 +28,8 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
   /// Failed attempts between two events; about ten minutes at the longest back-off.
   private static final int REPORT_EVERY = 10;
 
-  // The framework reads the resource type from a reconciler's class.
+  // One subclass per kind, because the Java Operator SDK reads the resource type from the
+  // reconciler's class.
   static final class Skyhooks extends MirrorReconciler<LegacyObject.Skyhook> {
     Skyhooks(MigrationContext context) {
       super(LegacyKind.SKYHOOK, context, context.caches().nodeWrights());

@@ -21,15 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/// The mirror's writes. Sources are read live, so that a stale cache cannot bring back the target
-/// of a Skyhook that was just deleted.
+/// The writes that mirror legacy objects. Sources are read live, so that a stale cache cannot
+/// recreate the NodeWright of a Skyhook that was just deleted.
 record MirrorWrites(MigrationContext context) {
 
   private static final Logger LOG = LoggerFactory.getLogger(MirrorWrites.class);
 
-  /// Creates or updates the target of the legacy object with this name, if there is such an object.
+  /// Creates or updates the mirror of the legacy object with this name, if that object exists.
   ///
-  /// @return false if the target keeps a spec of its own instead of a changed source's
+  /// @return false if the source has changed but the target keeps its own, different spec
   boolean sync(LegacyKind kind, String name) {
     Optional<JsonNode> source = context.read(kind.path() + "/" + name);
     if (source.isEmpty() || Conversion.terminating(source.get())) {
@@ -66,7 +66,8 @@ record MirrorWrites(MigrationContext context) {
     }
   }
 
-  /// A Skyhook's status and ConfigMaps disappear with it, so they cannot wait for a hold to end.
+  /// A Skyhook's status and ConfigMaps are deleted with it, so adopt them now, even during a
+  /// migration hold.
   private void adoptBeforeDeletion(NodeWrightView nodeWright) {
     LegacyState state = new LegacyState(context);
     state.adoptConfigMaps(nodeWright);

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The running mirrors for the legacy kinds that the cluster serves.
+/// Runs a [MirrorReconciler] for each legacy kind that the cluster serves.
 final class Mirrors implements AutoCloseable {
 
   private final Set<LegacyKind> kinds;
@@ -46,7 +46,7 @@ final class Mirrors implements AutoCloseable {
     return kinds.contains(LegacyKind.SKYHOOK);
   }
 
-  /// Whether a target is about to be created or updated.
+  /// Whether any legacy object is still waiting to be mirrored.
   boolean pending() {
     return skyhooks.pending() || policies.pending();
   }
@@ -75,7 +75,7 @@ final class Mirrors implements AutoCloseable {
                     .withExecutorService(
                         Executors.newSingleThreadExecutor(
                             Thread.ofVirtual().name("mirror").factory()))
-                    // The default exits the process.
+                    // The SDK's default handler exits the process.
                     .withInformerStoppedHandler((_, _) -> watchEnded.set(true))
                     .withReconciliationTerminationTimeout(Duration.ofSeconds(1))
                     .checkingCRDAndValidateLocalModel(false));

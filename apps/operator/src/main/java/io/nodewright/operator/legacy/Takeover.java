@@ -51,7 +51,7 @@ final class Takeover implements Runnable {
   private Instant pruneAt = Instant.MAX;
   private int failures;
 
-  /// Prepares the takeover; `active` tells whether this replica leads and no hold is in place.
+  /// @param active whether this replica leads and no migration hold is in place
   Takeover(
       MigrationContext context,
       LegacyState state,
@@ -188,7 +188,8 @@ final class Takeover implements Runnable {
     phase = Phase.ROLLBACK_WINDOW;
   }
 
-  /// A NodeWright that the user applied before the mirror could must not rerun packages either.
+  /// Also true for a NodeWright that the user created before the mirror did, which must not rerun
+  /// packages either.
   private boolean replacesSkyhook(Map<String, String> annotations) {
     String label = LegacyKeys.of(Keys.status(name));
     return annotations.containsKey(Keys.MIRRORED_FROM)
@@ -198,8 +199,8 @@ final class Takeover implements Runnable {
         || context.read(LegacyKind.SKYHOOK.path() + "/" + name).isPresent();
   }
 
-  /// A deletion that uninstalls packages ends the window early. Otherwise the next NodeWright of
-  /// this name would adopt state that lists them as installed.
+  /// A deletion that uninstalls packages ends the rollback window early. Otherwise the next
+  /// NodeWright of this name would adopt state that lists them as installed.
   private static boolean uninstalling(NodeWrightView nodeWright) {
     return nodeWright.deleting()
         && nodeWright.spec().packages().values().stream().anyMatch(PackageSpec::uninstallEnabled);

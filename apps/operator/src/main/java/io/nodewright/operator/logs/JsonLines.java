@@ -17,8 +17,8 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// One log event as one line: `ts`, `level`, `logger`, `msg`, then the context keys in the order in
-/// which they were given.
+/// Encodes a log event as one line of JSON: `ts`, `level`, `logger`, `msg`, then its key-value
+/// pairs in order.
 final class JsonLines extends EncoderBase<ILoggingEvent> {
 
   private static final DateTimeFormatter TIME =
@@ -28,7 +28,7 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
   private final JsonFactory json = new JsonFactory();
   private final boolean withStacks;
 
-  /// @param withStacks whether a throwable's stack is written, beside its message
+  /// @param withStacks whether to write a throwable's stack trace as well as its message
   JsonLines(boolean withStacks) {
     this.withStacks = withStacks;
   }

@@ -12,28 +12,28 @@ import java.io.OutputStream;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 
-/// Sets logging up: JSON lines on a stream, and which libraries may speak.
+/// Configures logback to write JSON lines, and sets the log levels of libraries.
 public final class JsonLogs {
 
-  /// What libraries say often and means nothing to who runs this.
+  /// Minimum levels for library loggers whose frequent messages are not actionable.
   private static final Map<String, Level> QUIETER =
       Map.of(
-          // Our own group is v1alpha1 for good reason.
+          // Warns about alpha API versions, which includes our own v1alpha1.
           "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils",
           Level.ERROR,
-          // Each watch that an outage cuts off; it is taken up again.
+          // Warns about every watch that an outage interrupts, although watches reconnect.
           "io.fabric8.kubernetes.client.jdkhttp.JdkWebSocketImpl",
           Level.ERROR,
-          // The same error every few seconds of an outage; Leadership says it once.
+          // Repeats one error every few seconds during an outage. Leadership logs it once.
           "io.fabric8.kubernetes.client.extended.leaderelection",
           Level.OFF);
 
   private JsonLogs() {}
 
-  /// Replaces whatever logging was set up in this process.
+  /// Replaces this process's logging configuration.
   ///
-  /// @param level how much of our own is logged; the libraries log from WARN on
-  /// @param stream where the lines go, usually stderr
+  /// @param level the level for the operator's loggers; libraries log only warnings and errors
+  /// @param stream usually stderr
   public static void install(LogLevel level, OutputStream stream) {
     if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
       throw new IllegalStateException("logback is not the logging backend on this class path");
@@ -54,7 +54,7 @@ public final class JsonLogs {
     QUIETER.forEach((name, least) -> context.getLogger(name).setLevel(least));
   }
 
-  /// The stream outlives the appender: a second set-up closes the first appender, not stderr.
+  /// Ignores `close`, so that reconfiguring logging does not close stderr.
   private static final class LeftOpen extends FilterOutputStream {
     LeftOpen(OutputStream stream) {
       super(stream);
@@ -62,7 +62,7 @@ public final class JsonLogs {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      out.write(bytes, offset, length); // in one go, so that lines stay whole
+      out.write(bytes, offset, length); // the default writes byte by byte
     }
 
     @Override

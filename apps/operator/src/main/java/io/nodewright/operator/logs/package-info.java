@@ -1,5 +1,5 @@
-/// How the process speaks: one JSON object per line on stderr. Set up once, in code, before
-/// anything logs; nothing else configures logging.
+/// Logging: one JSON object per line on stderr. It is configured in code at startup, and nowhere
+/// else.
 @NullMarked
 package io.nodewright.operator.logs;
 

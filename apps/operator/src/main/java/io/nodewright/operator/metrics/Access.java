@@ -1,11 +1,11 @@
 package io.nodewright.operator.metrics;
 
-/// Whether who asks may read the metrics.
+/// The result of authorizing a request for `/metrics`.
 enum Access {
   GRANTED,
-  /// The token is nobody's.
+  /// The token is missing or invalid.
   UNKNOWN_READER,
   DENIED,
-  /// The API server did not say; nobody is let in then.
+  /// The TokenReview or SubjectAccessReview failed, so the request is rejected.
   UNDECIDED
 }

@@ -11,7 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks the API server: whose token it is, and whether that one may `get` the path.
+/// Authenticates a token with a TokenReview, then checks with a SubjectAccessReview that its user
+/// may `get` the path.
 final class ClusterReviews implements Reviews {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterReviews.class);
@@ -20,8 +21,8 @@ final class ClusterReviews implements Reviews {
   private final String path;
   private final AtomicBoolean told = new AtomicBoolean();
 
-  /// @param client whose requests are short
-  /// @param path what is to be read
+  /// @param client should have a short request timeout
+  /// @param path the non-resource URL to authorize
   ClusterReviews(KubernetesClient client, String path) {
     this.client = client;
     this.path = path;
@@ -34,7 +35,7 @@ final class ClusterReviews implements Reviews {
       told.set(false);
       return access;
     } catch (KubernetesClientException e) {
-      // Once for as long as it lasts: a scraper comes back every few seconds.
+      // Warn only once per outage, because scrapers retry every few seconds.
       (told.getAndSet(true) ? LOG.atDebug() : LOG.atWarn())
           .addKeyValue("error", e.getMessage())
           .log("TokenReview or SubjectAccessReview failed; denying /metrics requests");

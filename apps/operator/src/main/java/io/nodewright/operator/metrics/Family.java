@@ -2,7 +2,7 @@ package io.nodewright.operator.metrics;
 
 import java.util.List;
 
-/// The metrics of NodeWrights, all of them gauges. Each may have a twin under the older name.
+/// The per-NodeWright gauges. Most also have a deprecated `skyhook_` alias.
 enum Family {
   STATUS("status", "1 for the current status of the NodeWright, 0 for the others.", "status"),
   NODE_STATUS("node_status_count", "Nodes by their status for the NodeWright.", "status"),
@@ -43,7 +43,7 @@ enum Family {
       "1 when the compartment's rollout has stopped and will not resume automatically.",
       Subject.COMPARTMENT);
 
-  /// What a series tells of: the labels that name it within its NodeWright, one blank between two.
+  /// Space-separated names of the labels that identify a series within its NodeWright.
   private static final class Subject {
     static final String NODEWRIGHT = "";
     static final String PACKAGE = "package_name package_version";
@@ -58,7 +58,7 @@ enum Family {
   private final String help;
   private final String labels;
 
-  /// @param labels beside the NodeWright's name, one blank between two
+  /// @param labels space-separated label names, other than the NodeWright's name
   Family(String suffix, String help, String labels) {
     this.suffix = suffix;
     this.help = help;
@@ -69,7 +69,7 @@ enum Family {
     return PREFIX + suffix;
   }
 
-  /// The name of the twin.
+  /// The name of the deprecated `skyhook_` alias.
   String olderMetric() {
     return OLDER_PREFIX + suffix;
   }
@@ -78,18 +78,17 @@ enum Family {
     return help;
   }
 
-  /// Says what takes the twin's place.
   String olderHelp() {
     return "Deprecated alias of %s, to be dropped in the Skyhook removal release. %s"
         .formatted(metric(), help);
   }
 
-  /// All label names, the NodeWright's first.
+  /// All label names, starting with `nodewright_name`.
   List<String> labels() {
     return named(PREFIX);
   }
 
-  /// Those of the twin.
+  /// The label names of the deprecated alias, starting with `skyhook_name`.
   List<String> olderLabels() {
     return named(OLDER_PREFIX);
   }

@@ -16,25 +16,25 @@ import java.util.concurrent.Executors;
 import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.SSLContext;
 
-/// Serves the metrics by HTTPS to whom the API server allows it. The certificate is this process's
-/// own; who reads cannot verify it. Every replica serves, whoever leads.
+/// Serves `/metrics` over HTTPS to clients that the API server authorizes. The certificate is
+/// self-signed, so scrapers cannot verify it. Every replica serves metrics, not only the leader.
 public final class MetricsServer implements AutoCloseable {
 
   private static final String PATH = "/metrics";
   private static final String SCHEME = "Bearer ";
   private static final String NAME = "nodewright-metrics";
 
-  /// Nobody verifies it, and the process ends long before.
+  /// Long enough that the certificate never needs renewal.
   private static final Duration LIFE = Duration.ofDays(3650);
 
   private final HttpsServer server;
   private final OperatorMetrics metrics;
   private final Reviews reviews;
 
-  /// Begins to serve.
+  /// Starts the server.
   ///
-  /// @param client for the reviews; its requests must be short
-  /// @throws IOException when the port cannot be had
+  /// @param client for TokenReviews and SubjectAccessReviews; should have a short request timeout
+  /// @throws IOException if the port cannot be bound
   public MetricsServer(Listen.At at, OperatorMetrics metrics, KubernetesClient client)
       throws IOException {
     this(
@@ -55,7 +55,6 @@ public final class MetricsServer implements AutoCloseable {
     server.start();
   }
 
-  /// The port that is served.
   public int port() {
     return server.getAddress().getPort();
   }

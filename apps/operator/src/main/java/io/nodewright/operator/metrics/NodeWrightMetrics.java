@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/// The metrics of all NodeWrights. What a reconcile derived takes the place of all that was said of
-/// that NodeWright before: no series is left over. Nothing is said of one that is gone, nor while
-/// this process does not lead.
+/// Collects the metrics of all NodeWrights. Each reconcile replaces all series of its NodeWright,
+/// so none goes stale. Nothing is exported for a deleted NodeWright, or while this replica is not
+/// the leader.
 final class NodeWrightMetrics implements MultiCollector {
 
   private final boolean older;
@@ -28,20 +28,20 @@ final class NodeWrightMetrics implements MultiCollector {
   private final Predicate<String> exists;
   private final Map<String, Numbers> byName = new ConcurrentSkipListMap<>();
 
-  /// @param older whether each metric has its twin under the older name
-  /// @param leads whether this process leads
-  /// @param exists whether there is a NodeWright of that name
+  /// @param older whether to also export the deprecated `skyhook_` aliases
+  /// @param leads whether this replica is the leader
+  /// @param exists whether a NodeWright of that name exists
   NodeWrightMetrics(boolean older, BooleanSupplier leads, Predicate<String> exists) {
     this.older = older;
     this.leads = leads;
     this.exists = exists;
   }
 
-  /// Takes in what a reconcile decided. Of a reconcile that found all as it was nothing is kept.
+  /// Records a reconcile's result. If nothing changed, the cached samples are kept.
   void decided(FleetSnapshot seen, Decision decision) {
     NodeWrightView subject = seen.nodeWrights().get(decision.nodeWright());
     if (subject == null) {
-      return; // gone meanwhile
+      return; // deleted in the meantime
     }
     PolicyView policy = seen.policies().get(subject.spec().deploymentPolicy());
     Numbers before = byName.get(subject.name());
@@ -51,7 +51,7 @@ final class NodeWrightMetrics implements MultiCollector {
     }
   }
 
-  /// Says nothing of any until the next reconcile of each.
+  /// Drops every NodeWright's series until its next reconcile.
   void forget() {
     byName.clear();
   }

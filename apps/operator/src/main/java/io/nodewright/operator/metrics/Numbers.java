@@ -26,10 +26,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// All numbers of one NodeWright after one pass, counted from what the reconcile derived.
+/// The metric samples of one NodeWright, computed lazily from the result of a reconcile.
 final class Numbers {
 
-  /// In place of a policy's name for `interruptionBudget`.
+  /// The `policy_name` label value of a NodeWright without a DeploymentPolicy.
   private static final String NO_POLICY = "legacy";
 
   private final NodeWrightView subject;
@@ -38,10 +38,8 @@ final class Numbers {
   private final List<Verdict> waits;
   private @Nullable List<Sample> counted;
 
-  /// Keeps what is to be counted.
-  ///
-  /// @param policy that the NodeWright names; null when there is none of that name
-  /// @param status as the reconcile derived it, also when it is not stored so
+  /// @param policy the NodeWright's DeploymentPolicy; null if it has none or it is missing
+  /// @param status the status that the reconcile computed, which may differ from the stored one
   Numbers(
       NodeWrightView subject,
       @Nullable PolicyView policy,
@@ -53,13 +51,13 @@ final class Numbers {
     this.status = status;
   }
 
-  /// Whether they are the numbers of these, too: what is the same object says the same.
+  /// Whether the samples come from these same instances. They are immutable, so identity is enough.
   @SuppressWarnings("ReferenceEquality")
   boolean of(NodeWrightView otherSubject, @Nullable PolicyView otherPolicy, PublishedStatus other) {
     return subject == otherSubject && policy == otherPolicy && status == other;
   }
 
-  /// The numbers; counted once, by who asks first.
+  /// Computes the samples on the first call, and caches them.
   synchronized List<Sample> samples() {
     List<Sample> known = counted;
     if (known == null) {
@@ -96,10 +94,10 @@ final class Numbers {
     return List.copyOf(samples);
   }
 
-  /// Packages that some node records, and those that the spec wants on nodes. One that is to be
-  /// uninstalled is gone with its last record.
+  /// Packages that have state on some node, plus those that the spec installs. An uninstalled
+  /// package disappears once no node has state for it.
   private Map<PackageRef, OnNodes> packages() {
-    Map<PackageRef, OnNodes> found = new HashMap<>(); // by hash: a look-up for each record
+    Map<PackageRef, OnNodes> found = new HashMap<>(); // sorted only at the end, for faster lookups
     for (NodeState.Known node : status.nodeState().values()) {
       for (PackageRecord each : node.entries().values()) {
         found.computeIfAbsent(each.ref(), _ -> new OnNodes()).add(each);
@@ -115,7 +113,7 @@ final class Numbers {
     return new TreeMap<>(found);
   }
 
-  /// How one package stands on the nodes that record it.
+  /// One package's counts by state and stage, over the nodes that have state for it.
   private final class OnNodes {
     private final Tally<StageState> states = new Tally<>(StageState.class);
     private final Tally<Stage> stages = new Tally<>(Stage.class);
@@ -160,7 +158,7 @@ final class Numbers {
         sample(Family.SHOULD_STOP, now.batch().shouldStop() ? 1 : 0, labels));
   }
 
-  /// The word for how a compartment's batches grow; `unknown` also while its policy is missing.
+  /// The value of the `strategy` label; `unknown` if there is no strategy or the policy is missing.
   private String strategy(String compartment) {
     if (subject.spec().deploymentPolicy().isEmpty()) {
       return "fixed";

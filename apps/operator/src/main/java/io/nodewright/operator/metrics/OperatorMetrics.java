@@ -20,11 +20,10 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// All that this process can be asked for: what reconciles said of NodeWrights, and how the process
-/// itself is.
+/// The registry of all metrics that the operator exports, about NodeWrights and about the process
+/// itself.
 public final class OperatorMetrics {
 
-  /// Of the text that is written.
   static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
 
   private static final double NANOS = 1e9;
@@ -42,11 +41,10 @@ public final class OperatorMetrics {
           .classicUpperBounds(PASS_BOUNDS)
           .build();
 
-  /// @param legacy whether each metric of NodeWrights has its twin under the older name
-  /// @param leads whether this process leads
-  /// @param exists whether there is a NodeWright of that name
-  /// @param lease what it leads by
-  /// @param requests to the API server
+  /// @param legacy whether to also export the deprecated `skyhook_` aliases
+  /// @param leads whether this replica is the leader
+  /// @param exists whether a NodeWright of that name exists
+  /// @param lease the name of the leader election Lease
   public OperatorMetrics(
       boolean legacy,
       BooleanSupplier leads,
@@ -73,10 +71,9 @@ public final class OperatorMetrics {
             .build());
   }
 
-  /// Tells of a queue from now on.
+  /// Exports a queue's depth as `workqueue_depth`.
   ///
-  /// @param name of what waits in it
-  /// @param depth how much waits, or is being done
+  /// @param depth the number of queued and running items
   public void watchQueue(String name, IntSupplier depth) {
     queues.put(name, depth);
   }
@@ -86,29 +83,27 @@ public final class OperatorMetrics {
     new MaintenanceMetrics(registry, policies).register();
   }
 
-  /// Adds what the JVM knows of itself; it takes a moment.
+  /// Registers the JVM metrics, which is slow.
   public void watchJvm() {
     JvmMetrics.builder().register(registry);
   }
 
-  /// A reconcile has decided.
+  /// Updates a NodeWright's metrics from the result of a reconcile.
   public void decided(FleetSnapshot seen, Decision decision) {
     nodeWrights.decided(seen, decision);
   }
 
-  /// This process begins to lead: what it may know from an earlier time is old.
+  /// Drops the series left from an earlier term as leader, which are stale.
   public void leadingBegins() {
     nodeWrights.forget();
   }
 
-  /// Adds a reconcile's duration to the round.
+  /// Records the duration of a reconcile.
   public void passTook(Duration duration) {
     passes.observe(duration.toNanos() / NANOS);
   }
 
-  /// Writes all of it.
-  ///
-  /// @throws IOException when `out` cannot be written
+  /// Writes all metrics in the Prometheus text format.
   void write(OutputStream out) throws IOException {
     text.write(out, registry.scrape(), EscapingScheme.UNDERSCORE_ESCAPING);
   }

@@ -10,17 +10,15 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Remembers what was said of a token for a while, so that scrapes do not cost the API server two
-/// requests each. Tokens themselves are not kept.
+/// Caches authorization results, so that a scrape does not cost two API requests. Only hashes of
+/// tokens are kept.
 final class RememberedReviews implements Reviews {
 
-  /// How long it holds that a token may read.
   static final Duration GRANTED_FOR = Duration.ofSeconds(60);
 
-  /// How long it holds that it may not.
   static final Duration REFUSED_FOR = Duration.ofSeconds(10);
 
-  /// Who tries tokens is to fill no memory.
+  /// Bounds the memory that a client can consume by trying many tokens.
   private static final int MOST = 1_000;
 
   private final Reviews reviews;
@@ -29,7 +27,6 @@ final class RememberedReviews implements Reviews {
 
   private record Known(Access access, Instant until) {}
 
-  /// @param reviews is asked for what is not remembered
   RememberedReviews(Reviews reviews, InstantSource clock) {
     this.reviews = reviews;
     this.clock = clock;
@@ -49,7 +46,7 @@ final class RememberedReviews implements Reviews {
     switch (access) {
       case GRANTED -> remember(key, access, now.plus(GRANTED_FOR));
       case UNKNOWN_READER, DENIED -> remember(key, access, now.plus(REFUSED_FOR));
-      case UNDECIDED -> {} // asked again at once
+      case UNDECIDED -> {} // not cached, so the next request retries
     }
     return access;
   }

@@ -8,8 +8,8 @@ import io.prometheus.metrics.core.metrics.Counter;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// Counts requests to the API server by method and answer, under the name that Kubernetes' own
-/// components use.
+/// Counts requests to the API server by method and status code, under the metric name that
+/// client-go uses.
 public final class RequestCounter implements Interceptor {
 
   private static final String NO_ANSWER = "<error>";

@@ -1,8 +1,7 @@
 package io.nodewright.operator.metrics;
 
-/// Who says whether a token may read the metrics.
+/// Decides whether a bearer token may read the metrics.
 interface Reviews {
 
-  /// What holds for a token now.
   Access review(String token);
 }

@@ -2,11 +2,9 @@ package io.nodewright.operator.metrics;
 
 import java.util.List;
 
-/// One number.
+/// The value of one time series.
 ///
-/// @param family of which metric
-/// @param labels values of its labels in the family's order, the NodeWright's name first
-/// @param value the number
+/// @param labels label values in the order of [Family#labels]
 record Sample(Family family, List<String> labels, double value) {
 
   Sample {

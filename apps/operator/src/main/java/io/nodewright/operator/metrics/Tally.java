@@ -3,14 +3,11 @@ package io.nodewright.operator.metrics;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// How often each word of a closed set was met, zeros included.
-///
-/// @param <E> the set
+/// Counts the occurrences of each constant of an enum, including zeros.
 final class Tally<E extends Enum<E>> {
 
   private final Map<E, Integer> counts;
 
-  /// Nothing was met yet.
   Tally(Class<E> words) {
     counts = new EnumMap<>(words);
     for (E each : words.getEnumConstants()) {
@@ -22,7 +19,7 @@ final class Tally<E extends Enum<E>> {
     counts.merge(word, 1, Integer::sum);
   }
 
-  /// Each word with its count, in the set's order.
+  /// The counts, in the enum's declaration order.
   Map<E, Integer> counts() {
     return counts;
   }

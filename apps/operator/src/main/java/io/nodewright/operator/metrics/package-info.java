@@ -1,7 +1,6 @@
-/// What a monitoring system reads of this process, and how it is told apart from others who ask.
-/// The numbers of NodeWrights are those of the status that a reconcile derived; they are counted
-/// when they are asked for, so that a reconcile costs what it costs without them. The endpoint is
-/// HTTPS alone and lets in whom the API server lets in.
+/// The Prometheus metrics and their endpoint. NodeWright metrics derive from the status that each
+/// reconcile computed, and are counted at scrape time so that they do not slow reconciles. The
+/// endpoint is HTTPS only, and delegates authentication and authorization to the API server.
 @NullMarked
 package io.nodewright.operator.metrics;
 

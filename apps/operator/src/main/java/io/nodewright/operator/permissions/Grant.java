@@ -2,15 +2,15 @@ package io.nodewright.operator.permissions;
 
 import java.util.List;
 
-/// One RBAC rule: verbs on one resource.
+/// One RBAC rule that the operator needs.
 ///
 /// @param group the API group; empty for the core group
-/// @param resource in the plural, with its subresource after a slash if it is about one
-/// @param verbs in the order in which they are reported
-/// @param namespace where it holds; empty for the whole cluster
-/// @param names of the only objects that it is about; empty for all
-/// @param role of the chart that grants it, without the chart's full name
-/// @param use what does not work without it, as the end of a sentence
+/// @param resource the plural name, with an optional subresource, such as `nodes/status`
+/// @param verbs in reporting order
+/// @param namespace empty for cluster scope
+/// @param names the rule's `resourceNames`; empty for all objects
+/// @param role the chart's role that grants it, without the `fullname` prefix
+/// @param use what breaks without the rule, as a clause such as `nodes are not drained`
 public record Grant(
     String group,
     String resource,
@@ -25,7 +25,7 @@ public record Grant(
     names = List.copyOf(names);
   }
 
-  /// Says that some of the verbs are missing, and what to do: one line.
+  /// A one-line message that names the missing verbs and explains how to grant them.
   String missing(List<String> missing) {
     String kind = namespace.isEmpty() ? "ClusterRole" : "Role";
     String where = namespace.isEmpty() ? "at cluster scope" : "in namespace " + namespace;

@@ -24,10 +24,10 @@ public final class NeededGrants {
     this.namespace = namespace;
   }
 
-  /// All of them.
+  /// Lists the required rules.
   ///
-  /// @param validating names of the validating webhook configurations that call us
-  /// @param mutating names of the mutating ones
+  /// @param validating names of the ValidatingWebhookConfigurations that call the operator
+  /// @param mutating names of the MutatingWebhookConfigurations that call the operator
   public static List<Grant> of(
       OperatorSettings settings, List<String> validating, List<String> mutating) {
     NeededGrants needed = new NeededGrants(settings.namespace());

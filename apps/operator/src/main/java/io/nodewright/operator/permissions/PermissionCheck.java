@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks at start for each RBAC permission it needs, and says which are missing. The process goes on
-/// either way: what it may do it does.
+/// Checks the operator's RBAC permissions at startup, and logs the missing ones. The operator keeps
+/// running either way.
 public final class PermissionCheck {
 
   private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -21,7 +21,7 @@ public final class PermissionCheck {
 
   private PermissionCheck() {}
 
-  /// Begins the check beside all else; it goes on until the API server has answered.
+  /// Starts the check in the background. It retries until the API server responds.
   public static void begin(KubernetesClient client, OperatorSettings settings) {
     Thread.ofVirtual().name("permissions").start(() -> untilAnswered(client, settings));
   }
@@ -42,9 +42,7 @@ public final class PermissionCheck {
     }
   }
 
-  /// One line for each grant that is missing, whole or in part.
-  ///
-  /// @param allows whether the API server allows it
+  /// One message for each rule that is wholly or partly missing.
   static List<String> missing(List<Grant> needed, Predicate<Right> allows) {
     List<String> lines = new ArrayList<>();
     for (Grant grant : needed) {
@@ -85,7 +83,7 @@ public final class PermissionCheck {
         unlessForbidden(() -> reviews.mutating(namespace, service)));
   }
 
-  /// Who may not list them is told so by the check itself.
+  /// Treats a 403 as an empty list. The check itself reports the missing `list` permission.
   private static List<String> unlessForbidden(Supplier<List<String>> names) {
     try {
       return names.get();

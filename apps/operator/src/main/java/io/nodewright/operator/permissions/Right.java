@@ -1,6 +1,6 @@
 package io.nodewright.operator.permissions;
 
-/// One thing that the API server is asked about: one verb on one resource.
+/// One verb on one resource, as checked by a SelfSubjectAccessReview.
 ///
-/// @param name of the one object that it is about; empty for all
+/// @param name the object's name; empty for all objects
 record Right(String group, String resource, String verb, String namespace, String name) {}

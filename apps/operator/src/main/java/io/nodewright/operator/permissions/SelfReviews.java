@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.api.Keys;
 import java.util.List;
 
-/// Asks the API server what this process may do. Nothing is stored by that, and every account may
-/// ask.
+/// Checks the operator's own permissions with SelfSubjectAccessReviews, which any ServiceAccount
+/// may create.
 final class SelfReviews {
 
   private final KubernetesClient client;
@@ -18,9 +18,7 @@ final class SelfReviews {
     this.client = client;
   }
 
-  /// Whether this process has the right.
-  ///
-  /// @throws io.fabric8.kubernetes.client.KubernetesClientException when there is no answer
+  /// @throws io.fabric8.kubernetes.client.KubernetesClientException if the request fails
   boolean allows(Right right) {
     int slash = right.resource().indexOf('/');
     SelfSubjectAccessReview asked =
@@ -41,7 +39,7 @@ final class SelfReviews {
     return answer.getStatus() != null && Boolean.TRUE.equals(answer.getStatus().getAllowed());
   }
 
-  /// Names of the labelled validating configurations that call the Service.
+  /// Names of the labeled ValidatingWebhookConfigurations that call the Service.
   List<String> validating(String namespace, String service) {
     return client
         .admissionRegistration()
@@ -59,7 +57,7 @@ final class SelfReviews {
         .toList();
   }
 
-  /// Names of the labelled mutating configurations that call the Service.
+  /// Names of the labeled MutatingWebhookConfigurations that call the Service.
   List<String> mutating(String namespace, String service) {
     return client
         .admissionRegistration()

@@ -1,5 +1,5 @@
-/// What the operator may do in the cluster, compared at start with what it needs: a right that is
-/// missing is said at once and by name, and not first by what does not happen.
+/// Compares the operator's RBAC permissions with those it needs, at startup. A missing permission
+/// is logged by name, instead of surfacing later as a stalled rollout.
 @NullMarked
 package io.nodewright.operator.permissions;
 

@@ -1,12 +1,12 @@
 package io.nodewright.operator.settings;
 
-/// A value that its rule does not allow.
+/// An environment variable's value is invalid.
 final class BadValue extends Exception {
 
   private static final long serialVersionUID = 1;
 
-  /// @param is what the value is, such as `shorter than 1m`
-  /// @param use what would be right, such as `1m or more, e.g. 24h`
+  /// @param is what is wrong with the value, such as `shorter than 1m`
+  /// @param use what to use instead, such as `1m or more, e.g. 24h`
   BadValue(String is, String use) {
     super("is " + is + "; use " + use);
   }

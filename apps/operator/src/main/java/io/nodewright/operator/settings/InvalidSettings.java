@@ -2,7 +2,7 @@ package io.nodewright.operator.settings;
 
 import java.util.List;
 
-/// The environment holds values that the operator must not start with.
+/// One or more environment variables are invalid, so the operator cannot start.
 public final class InvalidSettings extends Exception {
 
   private static final long serialVersionUID = 1;

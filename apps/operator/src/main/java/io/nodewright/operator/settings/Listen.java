@@ -2,19 +2,18 @@ package io.nodewright.operator.settings;
 
 import java.net.InetSocketAddress;
 
-/// Where a server of this process listens.
+/// The address that one of the operator's servers listens on, if it is enabled.
 public sealed interface Listen {
 
-  /// Nowhere: the server is switched off.
+  /// The server is disabled.
   record Nowhere() implements Listen {}
 
-  /// At an address.
+  /// The server listens on this host and port.
   ///
-  /// @param host name or address; empty for all addresses
+  /// @param host a name or address; empty for all interfaces
   /// @param port 1 to 65535
   record At(String host, int port) implements Listen {
 
-    /// The same for a server to bind.
     public InetSocketAddress address() {
       return host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
     }

@@ -1,6 +1,6 @@
 package io.nodewright.operator.settings;
 
-/// How much is logged.
+/// The values of `LOG_LEVEL`.
 public enum LogLevel {
   DEBUG,
   INFO,

@@ -11,40 +11,31 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 
-/// All that the environment says, read once at start.
+/// The operator's configuration, read once from environment variables at startup.
 ///
-/// @param namespace where Jobs, ConfigMaps and leases live
-/// @param leaderElection whether a lease is held while working
-/// @param logLevel how much is logged
-/// @param metrics where metrics are served
-/// @param probes where probes are served
-/// @param webhooks whether admission is served
-/// @param webhookSecret name of the serving certificate's Secret
-/// @param webhookService name of our Service
-/// @param webhookListen where admission is served
-/// @param certificateSource who makes the serving certificate
-/// @param clusterDomain of the cluster's DNS
-/// @param imagePullSecret of package Pods; empty for none
-/// @param agentImage default agent
+/// @param namespace where Jobs, ConfigMaps and the Lease are created
+/// @param webhookSecret name of the webhook certificate's Secret
+/// @param webhookService name of the webhook Service
+/// @param imagePullSecret comma-separated pull Secrets of package pods; empty for none
+/// @param agentImage the agent image for packages that do not override it
 /// @param copyDirRoot host directory that packages are copied to
 /// @param agentLogRoot host directory of the agent's logs
-/// @param reapplyOnReboot whether a reboot resets a node's record
-/// @param legacyCleanupDelay how long the older operator's keys are kept
+/// @param reapplyOnReboot whether a reboot resets a node's package state
+/// @param legacyCleanupDelay how long a migrated Skyhook's state is kept for a rollback
 /// @param ttlSucceeded how long a complete Job is kept
 /// @param ttlFailed how long a failed Job is kept
-/// @param stageTimeout default bound of a stage; zero for none
+/// @param stageTimeout default timeout of a stage; zero for none
 /// @param backoffLimit retries after the first attempt
-/// @param publishLegacyMetrics whether metrics have their older twins
-/// @param idleInterval longest pause between passes
-/// @param interruptMemory memory of an interrupt container, a quantity as written
-/// @param legacyEnabled whether the older group is served
-/// @param runtimeRequiredTaint the configured taint
+/// @param publishLegacyMetrics whether to also export the deprecated `skyhook_` metrics
+/// @param idleInterval resync interval of an idle NodeWright
+/// @param interruptMemory memory of an interrupt container, as a Kubernetes quantity
+/// @param legacyEnabled whether the Skyhook API group is supported
 /// @param packagePriorityClass PriorityClass of package and interrupt pods; empty for none
 /// @param packagePullPolicy pull policy of the package and agent images in stage pods
 /// @param stallTimeout how long the reconcile loop may stall before the liveness probe fails
 /// @param prometheus the server that health checks query
-/// @param effective each variable with the text that holds, for the log; there are no secrets
-/// @param warnings what was set and is not read
+/// @param effective each variable's effective value, with secrets redacted, for logging
+/// @param warnings messages about variables that are set but ignored
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record OperatorSettings(
@@ -86,9 +77,9 @@ public record OperatorSettings(
       Objects.requireNonNullElse(
           OperatorSettings.class.getPackage().getImplementationVersion(), "development");
 
-  /// Reads the environment.
+  /// Parses the environment.
   ///
-  /// @throws InvalidSettings with every bad variable at once
+  /// @throws InvalidSettings listing every invalid variable
   public static OperatorSettings from(Map<String, String> environment) throws InvalidSettings {
     Variables read = new Variables(environment);
     OperatorSettings settings = read(read, warnings(environment));
@@ -98,7 +89,7 @@ public record OperatorSettings(
     return settings;
   }
 
-  /// The settings that decisions depend on.
+  /// The subset of settings that the engine's decisions depend on.
   public EngineSettings engine() {
     return new EngineSettings(
         agentImage,

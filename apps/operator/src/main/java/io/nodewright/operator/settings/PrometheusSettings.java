@@ -10,11 +10,11 @@ import java.util.TreeMap;
 
 /// The Prometheus server that health checks query.
 ///
-/// @param url its base URL; empty if there is none
+/// @param url its base URL; empty if none is configured
 /// @param credentials a directory with any of `token`, `username`, `password`, `ca.crt`, `tls.crt`
 ///   and `tls.key`
-/// @param timeout of one query
-/// @param headers sent with every query, by name
+/// @param timeout per query
+/// @param headers sent with every query
 public record PrometheusSettings(
     String url, Path credentials, Duration timeout, SortedMap<String, String> headers) {
 

@@ -125,7 +125,7 @@ final class Rules {
     return text;
   }
 
-  /// A directory of the host; a slash at its end is dropped, since names are appended.
+  /// Parses an absolute path on the host, other than `/`. A trailing slash is dropped.
   static String hostDirectory(String text) throws BadValue {
     if (!text.startsWith("/") || text.indexOf('\0') >= 0) {
       throw new BadValue(
@@ -146,14 +146,14 @@ final class Rules {
     };
   }
 
-  /// An address to listen at, or `0` for no server.
+  /// Parses `[host]:port`, or `0` to disable the server.
   static Listen listen(String text) throws BadValue {
     return text.equals("0")
         ? new Listen.Nowhere()
         : listenAt(text, "e.g. :8443, or 0 to disable the server");
   }
 
-  /// An address to listen at, of a server that is always there.
+  /// Parses `[host]:port` for a server that cannot be disabled.
   static Listen.At listenAt(String text) throws BadValue {
     return listenAt(text, "e.g. :8081");
   }

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Reads variables one by one, remembers what is wrong with them, and what holds in the end.
+/// Parses environment variables, collecting their errors and effective values.
 final class Variables {
 
   /// Turns the text of a variable into its value.
@@ -24,14 +24,15 @@ final class Variables {
     this.environment = environment;
   }
 
-  /// The value of a variable; that of `fallback` when it is unset, empty or bad.
+  /// Parses a variable. Uses `fallback` if it is unset, empty or invalid; an invalid value is also
+  /// recorded as a problem.
   <T> T read(String name, String fallback, Rule<T> rule) {
     return read(name, fallback, rule, UnaryOperator.identity());
   }
 
-  /// Likewise for a variable that may hold a credential.
+  /// Parses a variable that may hold a credential.
   ///
-  /// @param redact turns its text into what may be logged
+  /// @param redact makes the value safe to log
   <T> T read(String name, String fallback, Rule<T> rule, UnaryOperator<String> redact) {
     String given = environment.getOrDefault(name, "");
     String text = given.isEmpty() ? fallback : given;
@@ -44,7 +45,8 @@ final class Variables {
     }
   }
 
-  /// The text of a variable that has no default; as given when it is bad.
+  /// Parses a variable that has no default. An invalid value is recorded as a problem and returned
+  /// unchanged.
   String required(String name, Rule<String> rule) {
     String given = environment.getOrDefault(name, "");
     effective.put(name, given);
@@ -61,7 +63,7 @@ final class Variables {
     return problems;
   }
 
-  /// Each variable with the text that holds.
+  /// Each variable's value after defaulting and redaction.
   SortedMap<String, String> effective() {
     return Collections.unmodifiableSortedMap(effective);
   }

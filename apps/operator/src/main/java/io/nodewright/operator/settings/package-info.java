@@ -1,5 +1,5 @@
-/// What the process is told by its environment: one record, read once at start. A value that cannot
-/// be read stops the start, and all of them are named in one run. Nobody else reads a variable.
+/// The operator's configuration: one record, parsed from environment variables at startup. Any
+/// invalid value prevents startup, and all of them are reported together.
 @NullMarked
 package io.nodewright.operator.settings;
 

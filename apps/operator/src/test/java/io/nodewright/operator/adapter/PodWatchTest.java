@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Watches of pods, against an API server that speaks HTTP.
+/// Pod watches, against a fake HTTP API server.
 class PodWatchTest {
 
   private static final String PODS = "GET /api/v1/pods";
@@ -42,7 +42,7 @@ class PodWatchTest {
   }
 
   @Test
-  @DisplayName("nothing is known before the list is there, and all of it after")
+  @DisplayName("a watch is synced only after its initial list")
   void knownWithTheList() throws InterruptedException {
     PodWatch unanswered = watches.ofNode("n1", this::news);
     server.awaited(request -> request.line().equals(PODS));
@@ -57,7 +57,7 @@ class PodWatchTest {
   }
 
   @Test
-  @DisplayName("a node's pods are those of every namespace, page by page")
+  @DisplayName("a node's pods are listed across all namespaces, in pages")
   void ofANode() throws InterruptedException {
     list();
     watches.ofNode("n1", this::news).close();
@@ -68,7 +68,7 @@ class PodWatchTest {
   }
 
   @Test
-  @DisplayName("protected pods are those that the selector matches, on any node")
+  @DisplayName("protected pods are listed by label selector, on all nodes")
   void ofASelector() throws InterruptedException {
     list();
     TreeMap<String, String> labels = new TreeMap<>();
@@ -80,18 +80,18 @@ class PodWatchTest {
   }
 
   @Test
-  @DisplayName("news is what decisions are made of: another address of a pod is none")
+  @DisplayName("only relevant changes notify the listener; a new pod IP does not")
   void changes() throws InterruptedException {
     list(pod("web", "1"));
     PodWatch watch = watches.ofNode("n1", this::news);
-    until(() -> watch.known() && count.get() == 2); // the pod, and the list
+    until(() -> watch.known() && count.get() == 2); // the pod and the end of the list
 
     Pod moved = pod("web", "3");
     moved.getStatus().setPodIP("10.0.0.9");
     server.tell("MODIFIED", moved);
     server.tell("ADDED", pod("db", "4"));
     until(() -> names(watch).equals(List.of("db", "web")) && count.get() > 2);
-    assertEquals(3, count.get(), "the new pod alone is told of");
+    assertEquals(3, count.get(), "only the new pod triggers a notification");
 
     server.tell("DELETED", pod("web", "5"));
     until(() -> names(watch).equals(List.of("db")));
@@ -99,7 +99,7 @@ class PodWatchTest {
   }
 
   @Test
-  @DisplayName("a pod that is on no node is not looked at")
+  @DisplayName("an unscheduled pod is ignored")
   void onNoNode() throws InterruptedException {
     Pod pending = pod("pending", "1");
     pending.getSpec().setNodeName(null);
@@ -126,10 +126,10 @@ class PodWatchTest {
             .build());
   }
 
-  /// Looks again whenever something is told, so that what is not told of is never seen.
+  /// Rechecks the condition only after a notification, so a missed notification fails the test.
   private void until(BooleanSupplier holds) throws InterruptedException {
     while (!holds.getAsBoolean()) {
-      assertNotNull(told.poll(20, TimeUnit.SECONDS), "nothing was told");
+      assertNotNull(told.poll(20, TimeUnit.SECONDS), "no notification arrived");
     }
   }
 

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What API servers get over the wire.
+/// The admission server's HTTP responses and TLS behavior.
 class AdmissionServerTest {
 
   private static final String REVIEW =
@@ -112,7 +112,7 @@ class AdmissionServerTest {
   }
 
   @Test
-  @DisplayName("a new handshake gets the new certificate, a connection that stands goes on")
+  @DisplayName("new connections get a renewed certificate, and open connections keep working")
   void exchange() throws Exception {
     assertEquals(200, post("/refuse", REVIEW).statusCode());
     certificates.renew();

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Where it is read which nodes record a package.
+/// Whether package state is read from the nodes or from the NodeWright's status.
 class RecordedOnNodesTest {
 
   private static final PackageRef FOO = new PackageRef("foo", "1.0.0");
@@ -39,7 +39,7 @@ class RecordedOnNodesTest {
   }
 
   @Test
-  @DisplayName("what a status was too large for is read from the selected nodes")
+  @DisplayName("package state that a truncated status omits is read from the selected nodes")
   void nodes() {
     NodeWright cut = stored("2/2", "bar");
     cut.setStatus(withoutCopies());

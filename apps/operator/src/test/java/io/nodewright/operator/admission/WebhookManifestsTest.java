@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The installed webhook configurations.
 class WebhookManifestsTest {
 
   private static final String PATH = "-nodewright-nvidia-com-v1alpha1-";

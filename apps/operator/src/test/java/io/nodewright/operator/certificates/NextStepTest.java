@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// When a certificate is replaced, and when an old authority is forgotten.
+/// When a certificate is renewed, and when an old CA is removed.
 class NextStepTest {
 
   private static final Instant NOW = Instant.parse("2026-11-30T10:00:00Z");
@@ -27,7 +27,7 @@ class NextStepTest {
   private final ServingCertificate older = new Minting().mint(NAMES, NOW, YEAR.life());
 
   @Test
-  @DisplayName("a certificate for this Service, these names and enough time is kept")
+  @DisplayName("a certificate with the right Service, DNS names and remaining lifetime is kept")
   void keep() {
     assertInstanceOf(NextStep.Keep.class, at(fresh, "hooks", NAMES, NOW));
     assertInstanceOf(
@@ -35,7 +35,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("less than a third of its life left, or nothing, makes a new one")
+  @DisplayName("a certificate is renewed once expired or in the last third of its lifetime")
   void age() {
     assertEquals(
         new NextStep.Mint("less than a third of its lifetime remains"),
@@ -45,7 +45,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("another Service, a missing name or a missing authority makes a new one")
+  @DisplayName("a certificate is reissued for another Service, or a missing DNS name or CA")
   void identity() {
     assertEquals(
         new NextStep.Mint("the current one was issued for Service \"old\""),
@@ -59,7 +59,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("the old authority stays for five minutes")
+  @DisplayName("the old CA is kept for five minutes")
   void overlap() {
     ServingCertificate both = with(fresh, fresh, older);
 
@@ -91,7 +91,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("a Secret that cannot be served says why")
+  @DisplayName("an unusable Secret is rejected with the reason")
   void secrets() throws Exception {
     Secret stored = CertificateSecret.write(CertificateSecret.empty("ns", "cert"), fresh, "hooks");
 
@@ -110,7 +110,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("who is called by nobody, beside another Service, makes none")
+  @DisplayName("no certificate is issued while the webhooks call only another Service")
   void mayMint() {
     assertFalse(new WebhookTrust.Seen(List.of(), true).mayMint());
     assertTrue(new WebhookTrust.Seen(List.of(), false).mayMint());
@@ -118,7 +118,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("an entry accepts what one of its authorities vouches for, and nothing else")
+  @DisplayName("a certificate is accepted only if every caBundle contains its CA")
   void trust() {
     String bundle = Pem.of(with(fresh, older, fresh).authorities());
 
@@ -130,7 +130,7 @@ class NextStepTest {
   }
 
   @Test
-  @DisplayName("trust counts from when it was first seen without a break")
+  @DisplayName("the trust timer restarts when trust is lost or the certificate changes")
   void since() {
     TrustedSince trusted = new TrustedSince();
 

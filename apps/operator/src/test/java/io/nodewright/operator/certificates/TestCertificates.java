@@ -11,7 +11,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/// A certificate in service, for tests of what is served with it.
+/// A serving certificate that can be rotated, and client TLS contexts that trust it.
 public final class TestCertificates {
 
   private final String name;
@@ -19,7 +19,7 @@ public final class TestCertificates {
   private final ServingCertificate second;
   private final ServedCertificate served = new ServedCertificate();
 
-  /// Serves a new certificate for the name.
+  /// @param name the certificate's DNS name
   public TestCertificates(String name) {
     this.name = name;
     first = mint();
@@ -27,22 +27,21 @@ public final class TestCertificates {
     served.set(first);
   }
 
-  /// What is served.
   public ServedCertificate served() {
     return served;
   }
 
-  /// Serves another certificate, by another authority.
+  /// Switches to a second certificate from a different CA.
   public void renew() {
     served.set(second);
   }
 
-  /// A client that trusts both.
+  /// A client context that trusts both CAs.
   public SSLContext trusting() {
     return trusting(List.of(first, second));
   }
 
-  /// A client that trusts the first one's authority alone.
+  /// A client context that trusts only the first CA.
   public SSLContext trustingFirst() {
     return trusting(List.of(first));
   }

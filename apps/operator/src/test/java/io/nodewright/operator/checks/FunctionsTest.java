@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The libraries that node checks share with Kubernetes.
+/// The CEL libraries that node checks share with Kubernetes.
 class FunctionsTest {
 
   @ParameterizedTest

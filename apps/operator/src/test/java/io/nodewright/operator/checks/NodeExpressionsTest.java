@@ -10,10 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Which expressions the types of a Node admit.
+/// Which CEL expressions pass type checking against a Node.
 class NodeExpressionsTest {
 
-  /// These do not depend on types or libraries, and policies may have stored any of them.
+  /// These expressions use only standard CEL, so policies from earlier releases may contain them.
   @ParameterizedTest
   @ValueSource(
       strings = {

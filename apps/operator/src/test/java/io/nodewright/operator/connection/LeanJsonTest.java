@@ -18,13 +18,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What is read is what the library reads, without what nobody looks at.
+/// [LeanJson] decodes the same objects as fabric8, except for the fields that it skips.
 class LeanJsonTest {
 
   private final KubernetesSerialization lean = with(new LeanJson());
   private final KubernetesSerialization library = with(new KubernetesSerialization());
 
-  /// An API server begins objects of its own kinds with `kind`, and custom ones with `apiVersion`.
+  /// The API server writes `kind` first for built-in kinds, and `apiVersion` first for custom
+  /// resources.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -51,7 +52,7 @@ class LeanJsonTest {
     assertEquals(410, assertInstanceOf(Status.class, read).getCode());
   }
 
-  /// No API server says it like that, but the JSON is the same.
+  /// Equivalent JSON in layouts that the API server does not produce.
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
-/// How renewals open the fence, and by whose clock others are judged.
+/// How lease renewals open the write fence, and how another holder's lease is timed.
 class FencedLeaseTest {
 
   private final KubernetesClient client = new KubernetesClientBuilder().build();

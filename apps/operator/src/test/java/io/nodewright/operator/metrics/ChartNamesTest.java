@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Alerts and dashboard of the chart ask for nothing that is not there.
+/// The chart's alerts and dashboard refer only to metrics and label values that exist.
 class ChartNamesTest {
 
   private static final Path FILES =
@@ -31,14 +31,14 @@ class ChartNamesTest {
   private static final Pattern CLOSED =
       Pattern.compile("\\b(status|state|stage)=\\\\?\"([a-z_-]+)\\\\?\"");
 
-  @ParameterizedTest(name = "{0} asks for metrics of the table")
+  @ParameterizedTest(name = "{0} refers only to exported metrics")
   @ValueSource(strings = {"alerts.yaml", "dashboard.json"})
   void names(String file) throws IOException {
     Set<String> ours =
         Arrays.stream(Family.values()).map(Family::metric).collect(Collectors.toSet());
     Set<String> asked =
         METRIC.matcher(read(file)).results().map(MatchResult::group).collect(Collectors.toSet());
-    asked.remove("nodewright_name"); // a label
+    asked.remove("nodewright_name"); // a label, not a metric
     assertFalse(asked.isEmpty());
 
     asked.removeAll(ours);
@@ -46,7 +46,7 @@ class ChartNamesTest {
     assertEquals(Set.of(), asked);
   }
 
-  @ParameterizedTest(name = "{0} asks for values that the labels have")
+  @ParameterizedTest(name = "{0} refers only to valid label values")
   @ValueSource(strings = {"alerts.yaml", "dashboard.json"})
   void values(String file) throws IOException {
     Map<String, Set<String>> words =
@@ -64,7 +64,7 @@ class ChartNamesTest {
     assertEquals(Set.of(), strange);
   }
 
-  /// What a process tells that sees no NodeWright.
+  /// The metrics of an operator that has no NodeWrights.
   private static OperatorMetrics process() {
     OperatorMetrics metrics =
         new OperatorMetrics(false, () -> true, _ -> true, "lease", new RequestCounter());

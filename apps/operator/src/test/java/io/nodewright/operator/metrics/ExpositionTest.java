@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The metrics of NodeWrights.
+/// The names, labels and values of the exported NodeWright metrics.
 class ExpositionTest {
 
   private static final Path GOLDEN =
@@ -52,7 +52,7 @@ class ExpositionTest {
   private final OperatorMetrics metrics =
       new OperatorMetrics(true, () -> true, _ -> true, "lease", new RequestCounter());
 
-  @ParameterizedTest(name = "{0} has the labels {1} and, of a closed set, the values {2}")
+  @ParameterizedTest(name = "{0} has the labels {1} and the enumerated values {2}")
   @CsvSource({
     "nodewright_status, status, " + STATUS,
     "nodewright_node_status_count, status, " + STATUS,
@@ -84,16 +84,16 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("the metrics of the table and no others have the prefix")
+  @DisplayName("exactly 14 metrics are exported under each prefix")
   void noOthers() {
     Scrape scrape = scrape(busy());
     assertEquals(14, scrape.metrics("nodewright_").size());
     assertEquals(14, scrape.metrics("skyhook_").size());
   }
 
-  /// As monitoring systems meet it. `-Dgolden.update` rewrites the file.
+  /// `-Dgolden.update` rewrites the file.
   @Test
-  @DisplayName("the text is that of the golden file")
+  @DisplayName("the scrape output matches the golden file")
   void golden() throws IOException {
     String text = ours(scrape(busy()).text());
     Path file = GOLDEN.resolve("metrics.txt");
@@ -105,7 +105,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("the current status is 1, each other one 0; nodes are counted by theirs")
+  @DisplayName("the current status is 1 and the others are 0; nodes are counted by status")
   void statuses() {
     Scrape scrape = scrape(busy());
 
@@ -138,7 +138,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("a package that no node records yet has all its series, at 0")
+  @DisplayName("a package that has not started on any node exports all its series as 0")
   void zeros() {
     Scrape scrape = scrape(aNodeWright().wants("kernel", "1.0.0"));
     assertEquals(words(STAGE), scrape.values("nodewright_package_stage_count", "stage"));
@@ -147,7 +147,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("a compartment has its numbers")
+  @DisplayName("each compartment exports its rollout progress")
   void compartments() {
     Scrape scrape = scrape(busy());
     String workers = "compartment_name=workers";
@@ -164,7 +164,7 @@ class ExpositionTest {
     assertEquals(0, scrape.value("nodewright_rollout_should_stop", rest));
   }
 
-  @ParameterizedTest(name = "strategy {0} is called {1}")
+  @ParameterizedTest(name = "strategy {0} has the label value {1}")
   @CsvSource({"fixed, fixed", "linear, linear", "exponential, exponential", "none, unknown"})
   void strategies(String strategy, String word) {
     Strategy.Thresholds thresholds = Strategy.Thresholds.DEFAULTS;
@@ -185,7 +185,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("without a policy it is called legacy and fixed; a missing one has no strategy")
+  @DisplayName("no policy is labeled legacy and fixed; a missing policy has the strategy unknown")
   void withoutPolicy() {
     Scrape flat = scrape(aNodeWright().compartment("__default__", aCompartment(BatchState.FIRST)));
     assertEquals(
@@ -201,7 +201,7 @@ class ExpositionTest {
         missing.value("nodewright_rollout_matched_nodes", "policy_name=lost", "strategy=unknown"));
   }
 
-  @ParameterizedTest(name = "{0} and its twin are equal but for the two names")
+  @ParameterizedTest(name = "{0} has an equivalent skyhook_ alias")
   @CsvSource({
     "nodewright_status",
     "nodewright_node_status_count",
@@ -222,7 +222,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("without twins not a word of them is said")
+  @DisplayName("no skyhook_ metric is exported when legacy metrics are disabled")
   void withoutTwins() {
     OperatorMetrics alone =
         new OperatorMetrics(false, () -> true, _ -> true, "lease", new RequestCounter());
@@ -233,7 +233,7 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("the process tells of itself under names of other prefixes")
+  @DisplayName("process metrics do not use the nodewright_ prefix")
   void theProcessTellsOfItselfUnderOtherNames() {
     metrics.watchJvm();
     metrics.watchQueue("events", () -> 3);
@@ -258,7 +258,7 @@ class ExpositionTest {
     assertFalse(numbers.of(subject, busy().fleet().policies().get("careful"), status));
   }
 
-  /// The lines on NodeWrights.
+  /// Keeps only the lines of NodeWright metrics.
   private static String ours(String text) {
     return text.lines()
             .filter(line -> line.contains("nodewright_") || line.contains("skyhook_"))
@@ -271,7 +271,7 @@ class ExpositionTest {
     return Scrape.of(metrics);
   }
 
-  /// Something of everything.
+  /// A NodeWright in mid-rollout, with a nonzero value for each metric.
   private static Seen busy() {
     return aNodeWright()
         .status(Status.ERRORING)
@@ -294,14 +294,14 @@ class ExpositionTest {
         .node("c", Status.BLOCKED);
   }
 
-  /// A twin's series with the two names changed.
+  /// Converts a `skyhook_` series to its `nodewright_` equivalent.
   private static Series renamed(Series twin) {
     SortedMap<String, String> labels = new TreeMap<>(twin.labels());
     labels.put("nodewright_name", Objects.requireNonNull(labels.remove("skyhook_name")));
     return new Series(twin.metric().replace("skyhook_", "nodewright_"), labels, twin.value());
   }
 
-  /// Each of them once: none may be there twice.
+  /// Converts to a set, and asserts that there are no duplicates.
   private static Set<Series> asSet(List<Series> series) {
     Set<Series> set = new HashSet<>(series);
     assertEquals(series.size(), set.size());

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The endpoint, by a real client.
+/// The metrics endpoint, called by a real HTTPS client.
 class MetricsServerTest {
 
   private final ReviewsStandIn apiServer = new ReviewsStandIn();
@@ -47,7 +47,7 @@ class MetricsServerTest {
     apiServer.close();
   }
 
-  @ParameterizedTest(name = "{0} {1} with the authorization \"{2}\" is answered {3}")
+  @ParameterizedTest(name = "{0} {1} with Authorization \"{2}\" returns {3}")
   @CsvSource({
     "GET, /metrics, Bearer reader, 200",
     "GET, /metrics, bearer reader, 200",
@@ -72,14 +72,14 @@ class MetricsServerTest {
   }
 
   @Test
-  @DisplayName("who may read is asked by the user, the groups, the path and the verb")
+  @DisplayName("the SubjectAccessReview has the token's user and groups, the path and the verb")
   void questions() throws Exception {
     ask("GET", "/metrics", "Bearer reader");
     assertEquals(List.of("token reader", "get /metrics user-reader [\"g\"]"), apiServer.asked());
   }
 
   @Test
-  @DisplayName("a second scrape asks nobody")
+  @DisplayName("a second scrape uses the cached authorization")
   void remembered() throws Exception {
     ask("GET", "/metrics", "Bearer reader");
     assertEquals(200, ask("GET", "/metrics", "Bearer reader").statusCode());
@@ -87,7 +87,7 @@ class MetricsServerTest {
   }
 
   @Test
-  @DisplayName("while the API server does not answer nobody is let in: 500")
+  @DisplayName("a scrape gets 500 while the API server is unreachable")
   void unreachable() throws Exception {
     apiServer.end();
     HttpResponse<String> answer = ask("GET", "/metrics", "Bearer reader");
@@ -113,7 +113,7 @@ class MetricsServerTest {
   }
 
   @Test
-  @DisplayName("the certificate vouches for itself and is made anew by each process")
+  @DisplayName("each server generates its own self-signed certificate")
   void certificate() throws Exception {
     X509Certificate served = served(server);
     assertEquals(served.getIssuerX500Principal(), served.getSubjectX500Principal());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// For how long an answer holds.
+/// How long authorization results are cached.
 class RememberedReviewsTest {
 
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
@@ -24,7 +24,7 @@ class RememberedReviewsTest {
           },
           now::get);
 
-  @ParameterizedTest(name = "{0} holds for {1} s")
+  @ParameterizedTest(name = "{0} is cached for {1} s")
   @CsvSource({"GRANTED, 60", "DENIED, 10", "UNKNOWN_READER, 10"})
   void holds(Access first, int seconds) {
     answer.set(first);
@@ -41,7 +41,7 @@ class RememberedReviewsTest {
   }
 
   @Test
-  @DisplayName("that the API server did not say is not remembered")
+  @DisplayName("a failed review is not cached")
   void undecided() {
     answer.set(Access.UNDECIDED);
     assertEquals(Access.UNDECIDED, reviews.review("t"));
@@ -50,7 +50,7 @@ class RememberedReviewsTest {
   }
 
   @Test
-  @DisplayName("one token's answer is not another's")
+  @DisplayName("results are cached per token")
   void eachItsOwn() {
     assertEquals(Access.GRANTED, reviews.review("a"));
     answer.set(Access.DENIED);

@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The two reviews of an API server: it knows the tokens `reader` and `stranger`, and the first
-/// one's user may get `/metrics`.
+/// Serves TokenReviews and SubjectAccessReviews. The tokens `reader` and `stranger` are valid, and
+/// only `reader` may get `/metrics`.
 final class ReviewsStandIn implements AutoCloseable {
 
   private final HttpServer server;
@@ -46,12 +46,12 @@ final class ReviewsStandIn implements AutoCloseable {
     return client;
   }
 
-  /// What was asked so far: `token <token>` and `<verb> <path> <user> <groups>`.
+  /// The reviews received so far, as `token <token>` or `<verb> <path> <user> <groups>`.
   List<String> asked() {
     return List.copyOf(asked);
   }
 
-  /// From now on nobody answers.
+  /// Stops the server, to simulate an outage.
   void end() {
     server.stop(0);
   }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What a monitoring system reads, taken apart.
+/// Parsed output of a Prometheus scrape.
 final class Scrape {
 
   private static final Pattern LINE = Pattern.compile("([a-z_]+)(?:\\{(.*)})? (\\S+)");
@@ -24,7 +24,6 @@ final class Scrape {
   private final SortedMap<String, String> helps = new TreeMap<>();
   private final String text;
 
-  /// One line.
   record Series(String metric, SortedMap<String, String> labels, double value) {}
 
   private Scrape(String text) {
@@ -79,21 +78,21 @@ final class Scrape {
     return series.stream().filter(each -> each.metric().equals(metric)).toList();
   }
 
-  /// Names of metrics that begin so.
+  /// The names of the metrics with this prefix.
   SortedSet<String> metrics(String prefix) {
     SortedSet<String> found = new TreeSet<>();
     series.stream().map(Series::metric).filter(each -> each.startsWith(prefix)).forEach(found::add);
     return found;
   }
 
-  /// All values that a label of a metric has.
+  /// The distinct values of one of a metric's labels.
   SortedSet<String> values(String metric, String label) {
     SortedSet<String> found = new TreeSet<>();
     all(metric).forEach(each -> found.add(each.labels().getOrDefault(label, "")));
     return found;
   }
 
-  /// The number of the only series of that metric whose labels hold these, each `name=value`.
+  /// The value of the metric's only series with these labels, each written as `name=value`.
   double value(String metric, String... labels) {
     List<Series> found =
         all(metric).stream()

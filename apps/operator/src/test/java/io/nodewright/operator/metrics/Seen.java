@@ -33,8 +33,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// One NodeWright, and what a reconcile derived of it: `tuning`, without packages, nodes and policy
-/// until it is given some.
+/// Builds the snapshot and decision of one reconcile. The default is a NodeWright named `tuning`
+/// with no packages, nodes or policy.
 final class Seen {
 
   private final String name;
@@ -69,7 +69,7 @@ final class Seen {
     return this;
   }
 
-  /// Its spec has that package.
+  /// Adds a package to the spec.
   Seen wants(String name, String version) {
     return wants(name, version, false);
   }
@@ -99,7 +99,7 @@ final class Seen {
     return this;
   }
 
-  /// It selects that node, which has these records.
+  /// Adds a selected node with these package records.
   Seen node(String node, Status status, PackageRecord... on) {
     nodes.put(node, status);
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>();
@@ -124,7 +124,7 @@ final class Seen {
         new TreeMap<>());
   }
 
-  /// It names a policy that is there.
+  /// References a DeploymentPolicy that exists.
   Seen policy(String policy, Strategy defaults, CompartmentSpec... named) {
     this.policy = policy;
     policies.put(
@@ -138,7 +138,7 @@ final class Seen {
     return this;
   }
 
-  /// It names a policy that is not there.
+  /// References a DeploymentPolicy that does not exist.
   Seen missingPolicy(String policy) {
     this.policy = policy;
     return this;
@@ -153,24 +153,24 @@ final class Seen {
     return this;
   }
 
-  /// A compartment of 8 nodes: 2 at once, 1 at work, 5 done.
+  /// A compartment of 8 nodes with a ceiling of 2: 1 in progress and 5 complete.
   static CompartmentStatus aCompartment(BatchState batch) {
     return new CompartmentStatus(8, 2, 1, 5, 62, batch);
   }
 
-  /// Batch 3, two failed before it, stopped.
+  /// Stopped at batch 3, after two consecutive failures.
   static BatchState aStoppedBatch() {
     return new BatchState(3, 2, 0, 0, 1, true, true, new TreeSet<>());
   }
 
-  /// The fleet as the reconcile saw it.
+  /// The snapshot that the reconcile read.
   FleetSnapshot fleet() {
     SortedMap<String, NodeWrightView> views = new TreeMap<>();
     views.put(name, view());
     return fleet(views);
   }
 
-  /// The fleet without it.
+  /// The snapshot after the NodeWright was deleted.
   FleetSnapshot fleetWithout() {
     return fleet(new TreeMap<>());
   }
@@ -220,7 +220,6 @@ final class Seen {
         PublishedStatus.NONE);
   }
 
-  /// What the reconcile decided.
   Decision decision() {
     PublishedStatus none = PublishedStatus.NONE;
     return new Decision(

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// How long series live.
+/// When time series appear and disappear.
 class SeriesLifeTest {
 
   private static final String VERSIONS = "nodewright_package_stage_count";
@@ -60,7 +60,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("all series of a deleted NodeWright are gone, those of others stay")
+  @DisplayName("deleting a NodeWright removes only its own series")
   void deleted() {
     pass(aNodeWright("other"));
     pass(aNodeWright("tuning").wants("kernel", "1.0.0"));
@@ -75,7 +75,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("a pass that began before the NodeWright was gone brings no series back")
+  @DisplayName("a reconcile that finishes after the deletion does not restore any series")
   void passOfBefore() {
     gone.add("tuning");
     pass(aNodeWright());
@@ -84,7 +84,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("an old version is gone with the last node that records it")
+  @DisplayName("an old version's series are removed once no node has that version")
   void version() {
     Seen both =
         aNodeWright()
@@ -99,7 +99,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("a package that is uninstalled is gone with the last node that records it")
+  @DisplayName("an uninstalled package's series are removed once no node has it")
   void uninstalled() {
     Seen left =
         aNodeWright().uninstalls("kernel", "1.0.0").node("a", Status.IN_PROGRESS, kernel("1.0.0"));
@@ -111,14 +111,14 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("while a NodeWright is deleted its packages are gone with the last record")
+  @DisplayName("a NodeWright that is being deleted exports only packages that are still on a node")
   void deleting() {
     pass(aNodeWright().deleting().wants("kernel", "1.0.0").node("a", Status.IN_PROGRESS));
     assertEquals(Set.of(), scrape().metrics("nodewright_package"));
   }
 
   @Test
-  @DisplayName("old labels are gone in the pass that sees another policy, compartment, strategy")
+  @DisplayName("changing the policy, compartment or strategy removes the old series")
   void policy() {
     pass(aNodeWright().compartment("__default__", aCompartment(BatchState.FIRST)));
     assertEquals(Set.of("legacy"), scrape().values(ROLLOUT, "policy_name"));
@@ -140,7 +140,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("without the lead nothing is said, and what was known is not said again")
+  @DisplayName("losing leadership removes all series until the next reconcile as leader")
   void leadership() {
     pass(aNodeWright());
     leads.set(false);
@@ -155,7 +155,7 @@ class SeriesLifeTest {
   }
 
   @Test
-  @DisplayName("what is known from an earlier time of leading is not said, scraped or not")
+  @DisplayName("regaining leadership drops the series from the previous term")
   void leadsAgain() {
     pass(aNodeWright());
     metrics.leadingBegins();

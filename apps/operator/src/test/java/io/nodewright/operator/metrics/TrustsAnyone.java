@@ -9,7 +9,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// A client that skips verification, as scrapers of these metrics do.
+/// A trust manager that skips verification, as scrapers of these metrics do.
 final class TrustsAnyone extends X509ExtendedTrustManager {
 
   private TrustsAnyone() {}

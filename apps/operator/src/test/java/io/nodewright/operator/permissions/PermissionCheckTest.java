@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What is said of rights that are missing.
+/// The messages about missing RBAC permissions.
 class PermissionCheckTest {
 
   @Test
-  @DisplayName("a missing verb is said with resource, API group, place and what to do")
+  @DisplayName("the message names the verb, resource, API group, scope and remedy")
   void namesWhatIsMissing() throws InvalidSettings {
     assertEquals(
         List.of(
@@ -28,7 +28,7 @@ class PermissionCheckTest {
   }
 
   @Test
-  @DisplayName("of several missing verbs of a resource one line is said; groups count apart")
+  @DisplayName("missing verbs are reported on one line per resource and API group")
   void oneLineForEachResource() throws InvalidSettings {
     List<String> lines =
         PermissionCheck.missing(needed(), right -> !right.resource().equals("events"));
@@ -43,7 +43,7 @@ class PermissionCheckTest {
   }
 
   @Test
-  @DisplayName("a right on one object is asked by its name, and its line names the Role")
+  @DisplayName("a permission on a single object is checked by name, and the message names the Role")
   void asksByName() throws InvalidSettings {
     List<String> lines =
         PermissionCheck.missing(
@@ -56,12 +56,12 @@ class PermissionCheckTest {
   }
 
   @Test
-  @DisplayName("nothing is said when all is allowed")
+  @DisplayName("nothing is reported when all permissions are granted")
   void silent() throws InvalidSettings {
     assertEquals(List.of(), PermissionCheck.missing(needed(), _ -> true));
   }
 
-  @ParameterizedTest(name = "with {0}={1} nothing is asked for {2}")
+  @ParameterizedTest(name = "with {0}={1}, no permission on {2} is required")
   @CsvSource({
     "ENABLE_WEBHOOKS, false, secrets",
     "ENABLE_WEBHOOKS, false, validatingwebhookconfigurations",

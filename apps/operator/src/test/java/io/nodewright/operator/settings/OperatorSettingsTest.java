@@ -44,25 +44,25 @@ class OperatorSettingsTest {
         bad("no agent image", "AGENT_IMAGE", "", "is missing; use an image reference, e.g."),
         bad("a TTL of zero", "JOB_TTL_FAILED", "0", "is shorter than 1m; use 1m or more, e.g. 24h"),
         bad("an upper-case namespace", "NAMESPACE", "Node", "is not a valid DNS label"),
-        bad("a port of webhooks that is none", "WEBHOOK_PORT", ":x", "is not a valid [host]:port"),
+        bad("a non-numeric webhook port", "WEBHOOK_PORT", ":x", "is not a valid [host]:port"),
         bad(
-            "a source of certificates that is none",
+            "an unknown certificate source",
             "WEBHOOK_CERTIFICATES",
             "cert-manager",
             "is not a valid certificate source; use operator or external"),
         bad(
-            "a boolean of another kind",
+            "an unsupported boolean spelling",
             "LEADER_ELECTION",
             "yes",
             "is not a valid boolean; use true or"),
-        bad("blanks around a boolean", "REAPPLY_ON_REBOOT", " true", "is not a valid boolean"),
+        bad("spaces around a boolean", "REAPPLY_ON_REBOOT", " true", "is not a valid boolean"),
         bad(
-            "a level that is none",
+            "an unknown log level",
             "LOG_LEVEL",
             "trace",
             "is not a valid log level; use debug, info, warn"),
-        bad("a port alone", "PROBE_PORT", "8081", "is not a valid [host]:port; use e.g. :8081"),
-        bad("no port for probes", "PROBE_PORT", "0", "is not a valid [host]:port; use e.g. :8081"),
+        bad("a bare port", "PROBE_PORT", "8081", "is not a valid [host]:port; use e.g. :8081"),
+        bad("probes disabled", "PROBE_PORT", "0", "is not a valid [host]:port; use e.g. :8081"),
         bad("a port too high", "METRICS_PORT", ":70000", "is not a valid port; use 1 to 65535"),
         bad(
             "a Secret name with an underscore",
@@ -79,9 +79,9 @@ class OperatorSettingsTest {
             "KUBERNETES_CLUSTER_DOMAIN",
             "a.",
             "is not a valid object name"),
-        bad("an image with a blank", "AGENT_IMAGE", "agent 7", "is not a valid image reference"),
+        bad("an image with a space", "AGENT_IMAGE", "agent 7", "is not a valid image reference"),
         bad("the host's root", "COPY_DIR_ROOT", "/", "is the root of the host"),
-        bad("the host's root in disguise", "AGENT_LOG_ROOT", "/var/..", "is the root of the host"),
+        bad("a path that resolves to /", "AGENT_LOG_ROOT", "/var/..", "is the root of the host"),
         bad("a relative path", "AGENT_LOG_ROOT", "var/log", "is not a valid absolute path"),
         bad("a signed duration", "LEGACY_CLEANUP_DELAY", "-1h", "is not a valid duration"),
         bad("a unit that does not exist", "JOB_STAGE_TIMEOUT", "1d", "is not a valid duration"),
@@ -91,17 +91,17 @@ class OperatorSettingsTest {
             "JOB_BACKOFF_LIMIT",
             "-1",
             "is not a valid whole number; use 0 or more"),
-        bad("a count past int", "JOB_BACKOFF_LIMIT", "4294967296", "is too large"),
+        bad("a count that overflows an int", "JOB_BACKOFF_LIMIT", "4294967296", "is too large"),
         bad("a short interval", "DEFAULT_INTERVAL", "59s", "is shorter than 1m; use 1m or more"),
-        bad("no memory", "INTERRUPT_MEMORY", "0", "is not positive"),
-        bad("a quantity with a blank", "INTERRUPT_MEMORY", "256 Mi", "is not a valid quantity"),
+        bad("zero memory", "INTERRUPT_MEMORY", "0", "is not positive"),
+        bad("a quantity with a space", "INTERRUPT_MEMORY", "256 Mi", "is not a valid quantity"),
         bad(
             "a taint without effect",
             "RUNTIME_REQUIRED_TAINT",
             "gate=on",
             "is missing a valid effect"),
         bad(
-            "an effect that is none",
+            "an unknown taint effect",
             "RUNTIME_REQUIRED_TAINT",
             "gate:Never",
             "is missing a valid effect"),
@@ -122,7 +122,7 @@ class OperatorSettingsTest {
   }
 
   @Test
-  @DisplayName("every bad variable is named in one run, in the order of the contract")
+  @DisplayName("all invalid variables are reported together, in a fixed order")
   void namesEveryBadVariableInOneRunInTheOrderOfTheContract() {
     Map<String, String> environment = environment("JOB_TTL_FAILED", "30s");
     environment.put("NAMESPACE", "A");
@@ -178,7 +178,7 @@ class OperatorSettingsTest {
             "1.5h",
             OperatorSettings::stageTimeout,
             Duration.ofMinutes(90)),
-        good("no bound", "JOB_STAGE_TIMEOUT", "0", OperatorSettings::stageTimeout, Duration.ZERO),
+        good("no timeout", "JOB_STAGE_TIMEOUT", "0", OperatorSettings::stageTimeout, Duration.ZERO),
         good(
             "a prefixed key",
             "RUNTIME_REQUIRED_TAINT",
@@ -226,7 +226,7 @@ class OperatorSettingsTest {
   }
 
   private static Arguments bad(String row, String variable, String value, String problem) {
-    return arguments("O4 " + row, variable, value, problem);
+    return arguments(row, variable, value, problem);
   }
 
   private static Arguments good(

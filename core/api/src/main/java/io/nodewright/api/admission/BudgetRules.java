@@ -4,7 +4,8 @@ import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.value.NullDefaults;
 import java.util.List;
 
-/// One source of concurrency: percent or count, and neither beside a policy.
+/// A NodeWright may set only one of `interruptionBudget.percent`, `interruptionBudget.count` and
+/// `deploymentPolicy`.
 final class BudgetRules {
 
   private BudgetRules() {}

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/// An interrupt for a config key is for one that is there.
+/// Each key or glob in `configInterrupts` must match a key in the package's `configMap`.
 final class ConfigInterruptRules {
 
   private ConfigInterruptRules() {}
@@ -22,7 +22,7 @@ final class ConfigInterruptRules {
         "error config interrupt for key that doesn't exist: %s");
   }
 
-  /// Matched whole: a key that is literally the glob is matched by it, too.
+  /// A glob must match a whole key. A key that is literally the glob also matches.
   static List<Violation> globsMatch(NodeWrightWrite write) {
     return refused(
         write,
@@ -33,8 +33,8 @@ final class ConfigInterruptRules {
         "error config interrupt glob \"%s\" does not match any configMap keys");
   }
 
-  /// @param wrong asked of each interrupt's key and the keys of its package's config
-  /// @param message with a place for the key
+  /// @param wrong tests an interrupt's key against the keys of the package's `configMap`
+  /// @param message a format string that takes the key
   private static List<Violation> refused(
       NodeWrightWrite write, String rule, BiPredicate<String, Set<String>> wrong, String message) {
     List<Violation> found = new ArrayList<>();

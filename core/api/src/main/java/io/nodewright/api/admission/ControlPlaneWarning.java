@@ -27,15 +27,15 @@ import java.util.function.Supplier;
 /// Warns when a NodeWright could disrupt two control-plane nodes together, which can cost etcd its
 /// quorum. The policies are looked up only for a NodeWright that can reach two such nodes.
 ///
-/// @param nodes every node
-/// @param deploymentPolicies finds one by name
+/// @param nodes all nodes in the cluster
+/// @param deploymentPolicies looks up a DeploymentPolicy by name
 public record ControlPlaneWarning(
     EngineSettings settings,
     Collection<NodeView> nodes,
     Supplier<Collection<MaintenancePolicyView>> maintenancePolicies,
     Function<String, Optional<PolicyView>> deploymentPolicies) {
 
-  /// What the warning begins with.
+  /// The fixed start of the warning's text.
   public static final String PREFIX = "two control-plane nodes could be disrupted together";
 
   /// The warning for this NodeWright, if it needs one.
@@ -68,7 +68,7 @@ public record ControlPlaneWarning(
         .formatted(PREFIX, alternative, SomeNodes.of(exposed));
   }
 
-  /// A deletion runs nothing but uninstalls.
+  /// A NodeWright that is being deleted runs only uninstalls.
   private static boolean disrupts(NodeWrightView view, PackageSpec spec) {
     boolean interrupts = spec.interrupt() instanceof Interrupt.Of;
     return view.deleting()
@@ -86,7 +86,7 @@ public record ControlPlaneWarning(
     List<NodeView> reachable =
         selected.stream()
             .filter(node -> ControlPlane.isMember(node.labels()) && !node.ignored())
-            // A node that is NotReady now is worked on when it returns.
+            // Include NotReady nodes, which are rolled out to when they recover.
             .filter(node -> tolerance.untolerated(node.taints(), true).isEmpty())
             .toList();
     Collection<MaintenancePolicyView> policies =

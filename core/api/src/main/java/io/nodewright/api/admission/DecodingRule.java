@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Durations and quantities can be read. The schema knows them as texts.
+/// Rejects durations and quantities that cannot be parsed. The CRD schema types them as strings.
 final class DecodingRule implements NodeWrightRule {
 
   @Override

@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// What a package depends on is there at exactly that version, and is never the package itself by
-/// some way. The engine's own graph answers, so that what is refused here is what would not run
-/// there.
+/// Each dependency must be in the spec at exactly the required version, and dependencies must not
+/// form a cycle. Uses the engine's own graph, so admission rejects exactly what could not run.
 final class DependencyRules implements NodeWrightRule {
 
   @Override
@@ -29,7 +28,7 @@ final class DependencyRules implements NodeWrightRule {
     return found;
   }
 
-  /// The graph's `name version`, as unique names.
+  /// Converts the graph's `name version` entries to `name|version`.
   private static String uniqueNames(List<String> dependencies) {
     return dependencies.stream()
         .map(each -> each.replaceFirst(" ", "|"))

@@ -5,9 +5,9 @@ import io.nodewright.engine.lifecycle.Version;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A package that can be uninstalled goes to a lower version only after an uninstall was asked for
-/// and has ended everywhere. The stored `uninstall` counts: changing it in the same write does not
-/// help.
+/// A package with `uninstall.enabled` may be downgraded only after its uninstall was requested and
+/// has finished on all nodes. The stored `uninstall` settings apply, so changing them in the same
+/// update has no effect.
 final class DowngradeRules implements NodeWrightRule {
 
   @Override

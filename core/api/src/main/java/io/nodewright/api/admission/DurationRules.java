@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// No bound is negative. A text that is no duration is rejected by another rule.
+/// Rejects negative timeouts and grace periods. [DecodingRule] rejects malformed ones.
 final class DurationRules {
 
   private DurationRules() {}

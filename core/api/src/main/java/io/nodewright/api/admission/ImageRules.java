@@ -4,7 +4,8 @@ import io.nodewright.api.value.NullDefaults;
 import java.util.ArrayList;
 import java.util.List;
 
-/// An image is a bare repository: its digest stands in `containerSHA`, its tag is the version.
+/// An image must have no tag or digest. The version is the tag, and a digest belongs in
+/// `containerSHA`.
 final class ImageRules {
 
   private ImageRules() {}

@@ -6,6 +6,6 @@ import java.util.List;
 @FunctionalInterface
 interface NodeWrightRule {
 
-  /// What this rule has against the write, packages in name order; empty when nothing.
+  /// The violations of this rule, ordered by package name.
   List<Violation> violations(NodeWrightWrite write);
 }

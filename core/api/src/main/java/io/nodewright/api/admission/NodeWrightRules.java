@@ -4,11 +4,11 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The rules for NodeWrights. All of them are asked, also what the schema answers before them where
-/// it is up to date: a webhook outlives the schema it was made with.
+/// Validates NodeWrights. Some rules repeat the CRD schema, because the installed CRD may be older
+/// than the webhook.
 public final class NodeWrightRules {
 
-  /// What must be readable before anything else is judged, then the order of its table.
+  /// The rules for any spec, in reporting order. Parse errors come first.
   private static final List<NodeWrightRule> OF_THE_SPEC =
       List.of(
           new DecodingRule(),
@@ -43,17 +43,16 @@ public final class NodeWrightRules {
 
   private NodeWrightRules() {}
 
-  /// The answer to creating this object.
+  /// Validates a create.
   public static Review onCreate(NodeWright created, Surroundings around) {
     return review(new NodeWrightWrite(null, created, around));
   }
 
-  /// The answer to this update. An object that is being deleted need not be valid, or its finalizer
-  /// could be trapped. Metadata alone may always change: an object that was stored without these
-  /// rules must still be paused.
+  /// Validates an update. An object that is being deleted is always accepted, so that its finalizer
+  /// can be removed. So is a metadata-only change, so that an invalid stored object can still be
+  /// paused.
   ///
-  /// @param stored the object before the write, with its status
-  /// @param updated the object as it would be stored
+  /// @param stored the object before the update, including its status
   public static Review onUpdate(NodeWright stored, NodeWright updated, Surroundings around) {
     return updated.getMetadata().getDeletionTimestamp() == null
         ? review(new NodeWrightWrite(stored, updated, around))

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What a writer is told though the write is accepted.
+/// Admission warnings for valid NodeWright specs that may not do what their author expects.
 final class NodeWrightWarnings {
 
   private static final Pattern CONFIG_KEY = Pattern.compile("[-._a-zA-Z0-9]{1,253}");
@@ -177,7 +177,7 @@ final class NodeWrightWarnings {
     found.add(new Warning(rule, "package \"%s\": %s".formatted(name, what)));
   }
 
-  /// Whether its uninstall is asked for, and can run.
+  /// Whether `uninstall.enabled` and `uninstall.apply` are both true.
   private static boolean applied(@Nullable PackageDefinition stored) {
     UninstallSettings uninstall = stored == null ? null : stored.uninstall();
     return uninstall != null

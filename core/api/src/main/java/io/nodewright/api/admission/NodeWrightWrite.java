@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A create or an update of a NodeWright, with what the rules ask about it.
+/// A create or update of a NodeWright, as the validation rules see it.
 final class NodeWrightWrite {
 
   private static final NodeWrightSpec NOTHING =
@@ -36,37 +36,35 @@ final class NodeWrightWrite {
     packagesAfter = packagesOf(after);
   }
 
-  /// Whether there was no object before.
   boolean creates() {
     return before == null;
   }
 
-  /// Whether an update leaves the spec as it is, as metadata edits do.
+  /// Whether this is an update that does not change the spec.
   boolean keepsTheSpec() {
     return before != null && Objects.equals(before.getSpec(), after.getSpec());
   }
 
-  /// Whether the object mirrors one of the older group.
+  /// Whether the object was created as the mirror of a Skyhook.
   boolean mirrored() {
     return NullDefaults.map(after.getMetadata().getAnnotations()).containsKey(Keys.MIRRORED_FROM);
   }
 
-  /// The object's name.
   String name() {
     return NullDefaults.text(after.getMetadata().getName());
   }
 
-  /// The spec as it would be stored; an absent one says nothing.
+  /// The new spec; an empty one if it is absent.
   NodeWrightSpec spec() {
     return after.getSpec() == null ? NOTHING : after.getSpec();
   }
 
-  /// The stored spec; one that says nothing when there is none.
+  /// The stored spec; an empty one on a create or if it is absent.
   NodeWrightSpec specBefore() {
     return before == null || before.getSpec() == null ? NOTHING : before.getSpec();
   }
 
-  /// The packages as they would be stored, by name.
+  /// The packages in the new spec, by name.
   SortedMap<String, PackageDefinition> packages() {
     return present(spec());
   }
@@ -76,17 +74,16 @@ final class NodeWrightWrite {
     return present(specBefore());
   }
 
-  /// The stored packages as the engine reads them; one without name or version is left out.
+  /// The stored packages, parsed. One without a name or version is omitted.
   SortedMap<String, PackageSpec> packagesBefore() {
     return packagesBefore;
   }
 
-  /// The packages as the engine would read them; one without name or version is left out.
+  /// The new spec's packages, parsed. One without a name or version is omitted.
   SortedMap<String, PackageSpec> packagesAfter() {
     return packagesAfter;
   }
 
-  /// What is known beside the object.
   Surroundings around() {
     return around;
   }

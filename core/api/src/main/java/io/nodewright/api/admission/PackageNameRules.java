@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The key of a package is its name: it is written nowhere else, and is one that derived names can
-/// carry.
+/// A package is named by its key in `spec.packages`. The key must be usable in object names, and
+/// the `name` field must not be set.
 final class PackageNameRules {
 
   private static final String LEGAL = "^[a-z][-a-z0-9]{0,41}[a-z]$";

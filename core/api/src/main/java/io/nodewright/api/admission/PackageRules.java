@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Versions that can be ordered, uninstalls that can run, dependencies with a version.
+/// Versions must be semantic versions, `uninstall.apply` requires `uninstall.enabled`, and each
+/// dependency needs a version.
 final class PackageRules {
 
   private PackageRules() {}

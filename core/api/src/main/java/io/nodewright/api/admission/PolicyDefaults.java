@@ -4,22 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/// What the mutating webhook fills into a DeploymentPolicy: the parameters of strategies that are
-/// there. It works on the object as it was sent: the schema has not been asked yet, so anything may
-/// stand anywhere.
+/// Computes the strategy defaults that the mutating webhook adds to a DeploymentPolicy. It works on
+/// raw JSON, because mutation runs before schema validation and any field may have the wrong type.
 public final class PolicyDefaults {
 
-  /// One operation of a JSON Patch that adds a number.
+  /// A JSON Patch `add` operation for one default.
   ///
-  /// @param path where, as a JSON pointer
-  /// @param value the default
+  /// @param path a JSON pointer
   public record Addition(String path, int value) {}
 
   private final List<Addition> found = new ArrayList<>();
 
   private PolicyDefaults() {}
 
-  /// What is missing in the object, in the order of the fields' paths; empty when nothing is.
+  /// The defaults that the policy lacks, in a fixed order.
   public static List<Addition> missing(JsonNode policy) {
     PolicyDefaults defaults = new PolicyDefaults();
     JsonNode spec = policy.path("spec");

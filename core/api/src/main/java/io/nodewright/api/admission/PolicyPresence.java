@@ -1,11 +1,9 @@
 package io.nodewright.api.admission;
 
-/// Whether a DeploymentPolicy is there.
+/// Whether a DeploymentPolicy exists.
 public enum PolicyPresence {
-  /// It is.
   PRESENT,
-  /// It is not.
   MISSING,
-  /// The look-up failed.
+  /// The lookup failed.
   UNKNOWN
 }

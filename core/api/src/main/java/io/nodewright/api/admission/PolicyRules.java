@@ -16,20 +16,20 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The rules for DeploymentPolicies.
+/// Validates DeploymentPolicies.
 public final class PolicyRules {
 
   private final List<Violation> found = new ArrayList<>();
 
   private PolicyRules() {}
 
-  /// The answer to creating this object.
+  /// Validates a create.
   public static Review onCreate(DeploymentPolicy created) {
     return new PolicyRules().review(created);
   }
 
-  /// The answer to this update. One that is being deleted, or whose spec stays as it is, may always
-  /// be written.
+  /// Validates an update. It is always accepted if the policy is being deleted or its spec is
+  /// unchanged.
   public static Review onUpdate(DeploymentPolicy stored, DeploymentPolicy updated) {
     boolean free =
         updated.getMetadata().getDeletionTimestamp() != null
@@ -37,9 +37,10 @@ public final class PolicyRules {
     return free ? Review.ACCEPTED : new PolicyRules().review(updated);
   }
 
-  /// The answer to deleting the policy.
+  /// Rejects deleting a policy that is still in use.
   ///
-  /// @param users names of the NodeWrights that name it, those that are being deleted among them
+  /// @param users names of the NodeWrights that reference it, including those that are being
+  ///   deleted
   public static Review onDelete(String name, Collection<String> users) {
     return users.isEmpty()
         ? Review.ACCEPTED

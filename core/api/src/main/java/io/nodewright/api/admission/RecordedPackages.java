@@ -22,41 +22,39 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Which nodes record which packages of one NodeWright, for the rules that depend on node state.
+/// Which nodes have state for which of a NodeWright's packages, for the admission rules that depend
+/// on it.
 ///
-/// @param byNode for each node, by name, what it records
+/// @param byNode keyed by node name
 public record RecordedPackages(SortedMap<String, OnNode> byNode) {
 
-  /// Nothing is recorded anywhere, as on a create.
+  /// No node has any package state, as on a create.
   public static final RecordedPackages NONE = new RecordedPackages(Collections.emptySortedMap());
 
   private static final Set<Stage> LAST_STAGES = Set.of(Stage.CONFIG, Stage.POST_INTERRUPT);
 
-  /// What one node records.
+  /// The package state of one node.
   public sealed interface OnNode {
 
-    /// A record that was read.
+    /// Package state that was parsed successfully.
     ///
-    /// @param complete whether a package has ended its stages, by unique name; a package that is
-    ///   not a key is not recorded
+    /// @param complete whether each package has finished all its stages, keyed by `name|version`
     record Packages(SortedMap<String, Boolean> complete) implements OnNode {
-      /// Copies the map.
       public Packages {
         complete = Collections.unmodifiableSortedMap(new TreeMap<>(complete));
       }
     }
 
-    /// A record that cannot be read may hold any package: whether one is gone there is not known,
-    /// so each counts as recorded.
+    /// Package state that could not be parsed. Any package may be installed, so all count as
+    /// present.
     record Unreadable() implements OnNode {}
   }
 
-  /// Copies the map.
   public RecordedPackages {
     byNode = Collections.unmodifiableSortedMap(new TreeMap<>(byNode));
   }
 
-  /// What the copies in `status.nodeState` say. They may be truncated, stale or lost.
+  /// Reads `status.nodeState`, which may be truncated, stale or lost.
   public static RecordedPackages inStatus(NodeWright stored) {
     NodeWrightStatus status = stored.getStatus();
     SortedMap<String, OnNode> byNode = new TreeMap<>();
@@ -73,14 +71,14 @@ public record RecordedPackages(SortedMap<String, OnNode> byNode) {
     return new RecordedPackages(byNode);
   }
 
-  /// What the nodes themselves say, by node name.
+  /// Reads the given package states, which are keyed by node name.
   public static RecordedPackages onNodes(Map<String, NodeState> states) {
     SortedMap<String, OnNode> byNode = new TreeMap<>();
     states.forEach((node, state) -> byNode.put(node, read(state)));
     return new RecordedPackages(byNode);
   }
 
-  /// What the selected nodes say, including the packages that a reset has left on their hosts.
+  /// Reads the annotations of the selected nodes, including packages that a reset left on the host.
   public static RecordedPackages onNodes(NodeWrightView nodeWright, Collection<NodeView> nodes) {
     Map<String, NodeState> states = new TreeMap<>();
     for (NodeView node : nodes) {
@@ -96,19 +94,19 @@ public record RecordedPackages(SortedMap<String, OnNode> byNode) {
     return onNodes(states);
   }
 
-  /// This and, of the nodes that it does not know, what `others` says.
+  /// Adds the nodes that only `others` has.
   public RecordedPackages and(RecordedPackages others) {
     SortedMap<String, OnNode> all = new TreeMap<>(others.byNode);
     all.putAll(byNode);
     return new RecordedPackages(all);
   }
 
-  /// Names of the nodes that record the package at that version; empty when it is gone everywhere.
+  /// Names of the nodes that have this version of the package, or whose state is unreadable.
   public List<String> nodesWith(PackageRef ref) {
     return nodes(packages -> packages.complete().containsKey(ref.key()), true);
   }
 
-  /// Names of the nodes that record the package, at whatever version.
+  /// Names of the nodes that have any version of the package, or whose state is unreadable.
   public List<String> nodesWith(String name) {
     return nodes(
         packages ->
@@ -116,7 +114,7 @@ public record RecordedPackages(SortedMap<String, OnNode> byNode) {
         true);
   }
 
-  /// Names of the nodes where the package is known to have ended all its stages at that version.
+  /// Names of the nodes where this version of the package is known to have finished all its stages.
   public List<String> nodesComplete(PackageRef ref) {
     return nodes(packages -> packages.complete().getOrDefault(ref.key(), false), false);
   }

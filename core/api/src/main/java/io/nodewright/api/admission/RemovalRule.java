@@ -4,8 +4,8 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A package that can be uninstalled leaves the spec only once it is gone everywhere: dropped
-/// earlier, nothing would say any more how to take it off the hosts.
+/// A package with `uninstall.enabled` may be removed from the spec only after it is uninstalled
+/// from all nodes, because its definition is needed to uninstall it.
 final class RemovalRule implements NodeWrightRule {
 
   @Override

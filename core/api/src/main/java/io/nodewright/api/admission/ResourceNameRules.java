@@ -3,10 +3,12 @@ package io.nodewright.api.admission;
 import io.nodewright.api.value.NullDefaults;
 import java.util.List;
 
-/// The policy that a resource names is there, and its own name fits into our keys.
+/// The referenced DeploymentPolicy must exist, and the NodeWright's name must fit into annotation
+/// keys.
 final class ResourceNameRules {
 
-  /// `drainBlocked_` and this fit into the 63 characters of a key's name.
+  /// An annotation name has at most 63 characters, and the longest prefix, `drainBlocked_`, takes
+  /// 13.
   private static final int LONGEST_NAME = 50;
 
   private ResourceNameRules() {}
@@ -19,7 +21,7 @@ final class ResourceNameRules {
         ? switch (write.around().policies().apply(policy)) {
           case PRESENT -> List.of();
           case MISSING -> refusal("deploymentPolicy \"%s\" not found", policy);
-          // Accepted, it could be one that is not there.
+          // Fail closed, because the policy may not exist.
           case UNKNOWN ->
               refusal("deploymentPolicy \"%s\" could not be looked up; try again", policy);
         }

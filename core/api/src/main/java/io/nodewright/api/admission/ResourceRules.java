@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Resources are overridden as a whole, no limit is below its request, and none is negative. Zero
-/// counts as not set; a text that is no quantity is rejected by another rule.
+/// Resource overrides must set all four values or none, with no limit below its request and nothing
+/// negative. Zero counts as unset. [DecodingRule] rejects malformed quantities.
 final class ResourceRules {
 
   private ResourceRules() {}
@@ -82,7 +82,7 @@ final class ResourceRules {
     return number(text).signum() != 0;
   }
 
-  /// Zero when it is absent or none.
+  /// Zero if the quantity is absent or malformed.
   private static BigDecimal number(@Nullable String text) {
     return Optional.ofNullable(text)
         .flatMap(Quantities::parse)

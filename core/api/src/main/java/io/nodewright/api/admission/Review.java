@@ -3,35 +3,32 @@ package io.nodewright.api.admission;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The answer to a write.
+/// The result of validating a create, update or delete.
 ///
-/// @param subject what every refusal of such a write begins with; may be empty
-/// @param violations what speaks against it, in rule order; empty when nothing does
-/// @param warnings what the writer is told in any case
+/// @param subject the prefix of the denial message; may be empty
+/// @param violations in rule order; empty if the request is allowed
+/// @param warnings returned to the client whether or not the request is allowed
 public record Review(String subject, List<Violation> violations, List<Warning> warnings) {
 
-  /// A write that nobody has anything to say about.
+  /// Allowed, with no warnings.
   public static final Review ACCEPTED = new Review("", List.of(), List.of());
 
-  /// Copies the lists.
   public Review {
     violations = List.copyOf(violations);
     warnings = List.copyOf(warnings);
   }
 
-  /// Whether the write is refused.
   public boolean refused() {
     return !violations.isEmpty();
   }
 
-  /// The whole refusal: the first violation, then all others; each with the path of its field.
-  /// Empty when nothing is refused.
+  /// The denial message, which lists every violation with its field path. Empty if the request is
+  /// allowed.
   public String refusal() {
     if (!refused()) {
       return "";
     }
-    // Messages of the update rules begin with the package; those of all other rules with the
-    // object.
+    // The update rules' messages start with the package's name, and take no prefix.
     String first = violations.getFirst().message();
     return (first.startsWith("package \"") ? "" : subject)
         + violations.stream()

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Whether two selectors are written alike: the same labels, the same expressions in the same
-/// order. What is absent equals what is empty.
+/// Compares two label selectors structurally: the same labels, and the same expressions in the same
+/// order. Absent equals empty.
 final class SameSelector {
 
   private SameSelector() {}

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What is wrong with a label selector, as Kubernetes itself would say when it is used: operators,
-/// numbers of values, syntax of keys and values.
+/// Validates a label selector as Kubernetes does: its operators, value counts, and key and value
+/// syntax.
 public final class SelectorProblem {
 
   private static final int LONGEST = 63;
@@ -22,7 +22,7 @@ public final class SelectorProblem {
 
   private SelectorProblem() {}
 
-  /// The first problem, in words; empty when the selector can be used, as an absent one can.
+  /// Describes the first problem; empty if the selector is valid or absent.
   public static Optional<String> of(@Nullable LabelSelector selector) {
     if (selector == null) {
       return Optional.empty();

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Selectors select what they can be asked for.
+/// A NodeWright's node and pod selectors must be valid label selectors.
 final class SelectorRules {
 
   private SelectorRules() {}

@@ -2,14 +2,14 @@ package io.nodewright.api.admission;
 
 import java.util.function.Function;
 
-/// What the rules for NodeWrights ask beside the object itself.
+/// The cluster state that NodeWright validation needs in addition to the object itself.
 ///
-/// @param recorded which nodes record which of its packages
-/// @param policies whether there is a DeploymentPolicy of that name, in the new group; asked only
-///   for the policy that the object names
+/// @param recorded which nodes have state for the object's packages
+/// @param policies whether a DeploymentPolicy exists, by name; called only for the policy that the
+///   object references
 public record Surroundings(RecordedPackages recorded, Function<String, PolicyPresence> policies) {
 
-  /// Nothing is recorded and every policy exists: what an object says is judged alone.
+  /// Validates an object in isolation: no node has package state, and every policy exists.
   public static final Surroundings NONE =
       new Surroundings(RecordedPackages.NONE, _ -> PolicyPresence.PRESENT);
 }

@@ -1,8 +1,8 @@
 package io.nodewright.api.admission;
 
-/// Why a write is refused.
+/// One reason to reject a request.
 ///
-/// @param rule id of the rule, such as `V24`
+/// @param rule a stable code for the rule, such as `V24`
 /// @param path the field at fault, such as `spec.packages.tuning.version`
-/// @param message what is wrong; it holds the fragments that clients match on
+/// @param message what is wrong; clients match on parts of this text
 public record Violation(String rule, String path, String message) {}

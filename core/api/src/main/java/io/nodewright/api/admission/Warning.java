@@ -1,7 +1,6 @@
 package io.nodewright.api.admission;
 
-/// What a writer should know about a write that is accepted.
+/// An admission warning, which does not reject the request.
 ///
-/// @param rule its id, such as `W3`
-/// @param message for people
+/// @param rule a stable code for the rule, such as `W3`
 public record Warning(String rule, String message) {}

@@ -1,6 +1,5 @@
-/// What may be asked of us: the rules that refuse a write, as pure functions of the object before,
-/// the object after and what is recorded on nodes. An admission server, the simulator and the CLI
-/// ask the same rules and get the same words.
+/// Admission validation and defaulting, as pure functions of the old object, the new object and the
+/// cluster's state. The webhooks, the simulator and the CLI share these rules and their messages.
 @NullMarked
 package io.nodewright.api.admission;
 

@@ -8,16 +8,17 @@ import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRef;
 import java.util.List;
 
-/// What the operator tells an agent about where it works.
+/// The environment variables and host directory that the operator passes to the agent.
 ///
-/// @param resourceId value of `SKYHOOK_RESOURCE_ID`
-/// @param copy tells the package's directories on the host apart
+/// @param resourceId the value of `SKYHOOK_RESOURCE_ID`
+/// @param copy the suffix that makes the package's host directory unique to this generation
 record AgentVariables(
     JobSettings settings, JobKey key, String resourceId, String copy, int nodeOrder) {
 
   static AgentVariables of(JobSettings settings, StageJob stage) {
     JobKey key = stage.key();
-    // A copy only adds files, so a key that a held edit removes would stay in its generation's.
+    // While a config edit is deferred, the old config gets its own directory. Copying only adds
+    // files, so a key that the edit removes would otherwise stay in this generation's directory.
     String config = stage.heldConfig() ? "-" + stage.spec().checksum().hash() : "";
     return new AgentVariables(
         settings,
@@ -37,7 +38,7 @@ record AgentVariables(
         job.nodeOrder());
   }
 
-  /// The five variables, in their order.
+  /// The variables, in the order of [JobLayout#OPERATOR_VARIABLES].
   List<EnvVar> all() {
     return List.of(
         variable(JobLayout.LOG_DIR, settings.agentLogRoot() + "/" + key.nodeWright()),
@@ -47,7 +48,7 @@ record AgentVariables(
         variable(JobLayout.NODE_ORDER, Integer.toString(nodeOrder)));
   }
 
-  /// Host directory of the package at this generation.
+  /// The host directory that this generation of the package is copied to.
   String copyDir() {
     PackageRef ref = key.ref();
     return "%s/%s/%s-%s-%s"

@@ -21,13 +21,15 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the Pods of our Jobs: the facts by which an attempt is classed.
+/// Converts the Pods of the operator's Jobs to the engine's view. Each Pod is one attempt at a
+/// stage.
 public final class AttemptViews {
 
   private AttemptViews() {}
 
-  /// What was seen of a Pod; empty when something else than a Job controls it, or nothing tells
-  /// what it is for. Without any controller it counts: who deletes a Job may leave its Pods behind.
+  /// Empty if the Pod is unscheduled, is controlled by something other than a Job, or does not
+  /// identify its package and stage. A Pod without a controller is included, because deleting a Job
+  /// can orphan its Pods.
   public static Optional<OwnedAttempt> of(Pod stored) {
     ObjectMeta meta = stored.getMetadata();
     Optional<OwnerReference> job = Owners.job(meta);

@@ -8,17 +8,17 @@ import io.nodewright.engine.snapshot.ConfigMapView;
 import java.util.List;
 import java.util.Map;
 
-/// Patches of the two kinds of ConfigMaps that we own.
+/// Patches for package ConfigMaps and node-metadata ConfigMaps.
 public final class ConfigMapPatches {
 
   private ConfigMapPatches() {}
 
-  /// A merge patch that marks the gate as open, of exactly the version that was seen.
+  /// A merge patch that sets [Keys#CONFIG_GATE], conditional on the observed resourceVersion.
   public static String openGate(Action.OpenConfigGate action) {
     return annotate(action.seen(), Keys.CONFIG_GATE, Keys.CONFIG_GATE_OPEN);
   }
 
-  /// A merge patch that stores the claim, of exactly the version that was seen.
+  /// A merge patch that sets [Keys#FIRST_NODE], conditional on the observed resourceVersion.
   public static String claim(Action.ClaimFirstNode action) {
     return annotate(action.seen(), Keys.FIRST_NODE, FirstNodes.write(action.claim()));
   }
@@ -30,8 +30,8 @@ public final class ConfigMapPatches {
         Map.of());
   }
 
-  /// A JSON Patch that replaces a package's data, of exactly the version that was seen. It also
-  /// removes the mark of [#openGate].
+  /// A JSON Patch that replaces a package's data and removes [Keys#CONFIG_GATE], conditional on the
+  /// observed resourceVersion.
   public static String replace(Action.ReplaceConfigMap action) {
     ConfigMapView seen = action.seen();
     Map<String, String> data = action.spec().configMap();
@@ -45,8 +45,8 @@ public final class ConfigMapPatches {
         : Patches.replacing(seen.uid(), seen.resourceVersion(), "/data", data);
   }
 
-  /// A merge patch that makes `owner` the owner of a ConfigMap that has none, of exactly the
-  /// version that was read.
+  /// A merge patch that makes `owner` the owner of an orphaned ConfigMap, conditional on its
+  /// resourceVersion.
   public static String adopt(ConfigMap found, Owner owner) {
     return Patches.merge(
         found.getMetadata().getUid(),
@@ -58,7 +58,7 @@ public final class ConfigMapPatches {
         Map.of());
   }
 
-  /// A merge patch that removes the owners, of exactly the version that was seen.
+  /// A merge patch that removes all owner references, conditional on the observed resourceVersion.
   public static String orphan(ConfigMapView seen) {
     return Patches.merge(
         seen.uid(),
@@ -66,8 +66,8 @@ public final class ConfigMapPatches {
         Map.of());
   }
 
-  /// A merge patch that turns the ConfigMap of that UID into `wanted`: whoever writes a node's
-  /// metadata last has seen the node last.
+  /// A merge patch that overwrites a node-metadata ConfigMap with `wanted`. It checks only the UID,
+  /// because the last writer has the newest view of the node.
   public static String rewrite(String uid, ConfigMap wanted) {
     return Patches.merge(
         uid,

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Reads our ConfigMaps.
+/// Converts the operator's ConfigMaps to the engine's views.
 public final class ConfigMapViews {
 
   private ConfigMapViews() {}
 
-  /// A package's ConfigMap; empty when it has not our label, or does not tell its package.
+  /// Reads a package's ConfigMap; empty if the label or annotations that identify it are missing.
   public static Optional<ConfigMapView> ofPackage(ConfigMap stored) {
     ObjectMeta meta = stored.getMetadata();
     Map<String, String> annotations = NullDefaults.map(meta.getAnnotations());
@@ -41,7 +41,8 @@ public final class ConfigMapViews {
             FirstNodes.read(annotations.getOrDefault(Keys.FIRST_NODE, ""))));
   }
 
-  /// A node-metadata ConfigMap; empty when it has not our label, or does not tell its node.
+  /// Reads a node-metadata ConfigMap; empty if the label or annotation that identifies it is
+  /// missing.
   public static Optional<MetadataView> ofNode(ConfigMap stored) {
     ObjectMeta meta = stored.getMetadata();
     String nodeWright =

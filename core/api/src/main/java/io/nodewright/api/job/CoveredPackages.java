@@ -11,7 +11,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The annotation `covers` of interrupt Jobs: which packages the interrupt satisfies.
+/// Encodes the `covers` annotation of an interrupt Job. One interrupt can run for several packages;
+/// the winner is the package whose interrupt was chosen.
 public final class CoveredPackages {
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -19,7 +20,7 @@ public final class CoveredPackages {
 
   private CoveredPackages() {}
 
-  /// Reads the annotation; unreadable, it covers the winner alone.
+  /// Parses the annotation. If it is absent or malformed, the interrupt covers only `winner`.
   static SortedSet<PackageRef> parse(@Nullable String text, PackageRef winner) {
     SortedSet<PackageRef> covered = new TreeSet<>();
     covered.add(winner);
@@ -33,7 +34,7 @@ public final class CoveredPackages {
     return covered;
   }
 
-  /// The annotation's value: the winner first, then the others by unique name.
+  /// The annotation's value: `winner` first, then the other packages in sorted order.
   public static String json(PackageRef winner, Collection<PackageRef> covered) {
     List<String> names = new ArrayList<>(List.of(winner.key()));
     covered.stream()

@@ -7,14 +7,15 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The annotation `first-node` of a package's ConfigMap.
+/// Encodes the `first-node` annotation of a package's ConfigMap, by which one node claims
+/// `SKYHOOK_NODE_ORDER` 0.
 final class FirstNodes {
 
   private static final JsonMapper JSON = new JsonMapper();
 
   private FirstNodes() {}
 
-  /// An unreadable claim counts as none, because the Nodes show whether 0 is in use.
+  /// A malformed claim counts as none, because the Nodes themselves show whether order 0 is taken.
   static FirstNode read(String text) {
     try {
       JsonNode json = JSON.readTree(text);

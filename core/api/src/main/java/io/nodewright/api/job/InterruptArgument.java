@@ -20,7 +20,6 @@ public final class InterruptArgument {
 
   private InterruptArgument() {}
 
-  /// The argument of an interrupt.
   public static String write(Interrupt.Of interrupt) {
     ObjectNode json = JSON.createObjectNode();
     json.put(TYPE, interrupt.type().agentWord());
@@ -31,7 +30,8 @@ public final class InterruptArgument {
         .encodeToString(JSON.writeValueAsString(json).getBytes(StandardCharsets.UTF_8));
   }
 
-  /// Reads an argument; none when it is absent or says nothing that we know.
+  /// Decodes the argument. Returns [Interrupt.None] if it is absent, malformed or of an unknown
+  /// type.
   public static Interrupt read(@Nullable String argument) {
     if (argument == null) {
       return new Interrupt.None();

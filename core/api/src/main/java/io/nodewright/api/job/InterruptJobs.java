@@ -16,25 +16,24 @@ import io.nodewright.engine.lifecycle.JobKey;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Builds interrupt Jobs. Their one container is restarted in place: a reboot kills it, and after
-/// the node is back it finds the work done.
+/// Builds interrupt Jobs. Their agent container restarts in place: a reboot kills it, and when the
+/// node is back it finds the interrupt already done.
 public final class InterruptJobs {
 
-  /// Retries without end: a deadline, and the operator's own verdict, bound an interrupt.
+  /// The Job's `backoffLimit`, effectively unlimited. Its deadline and the operator's restart limit
+  /// bound an interrupt instead.
   public static final int WITHOUT_END = Integer.MAX_VALUE;
 
   private final JobSettings settings;
   private final StageContainers containers;
   private final PodTolerations tolerations;
 
-  /// @param settings of the operator that writes
   public InterruptJobs(JobSettings settings) {
     this.settings = settings;
     this.containers = new StageContainers(settings);
     this.tolerations = new PodTolerations(settings);
   }
 
-  /// The Job as it is created.
   public Job build(InterruptJob wanted) {
     JobKey key = wanted.key();
     Map<String, String> labels = JobLabels.of(key, wanted.generation());
@@ -112,7 +111,7 @@ public final class InterruptJobs {
     return new ContainerBuilder()
         .withName(JobLayout.INTERRUPT_CONTAINER)
         .withImage(wanted.host().agentImage(settings.agentImage()))
-        .withImagePullPolicy("IfNotPresent") // the node may come back without its registry
+        .withImagePullPolicy("IfNotPresent") // the registry may be unreachable after a reboot
         .withArgs(
             "interrupt",
             JobLayout.ROOT_MOUNT_PATH,

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The labels of every Job of ours and of its Pods.
+/// The labels on the operator's Jobs and their Pods.
 final class JobLabels {
 
   private JobLabels() {}
 
-  /// The labels, in a map that may be added to.
+  /// Returns a mutable map.
   static Map<String, String> of(JobKey key, long generation) {
     Map<String, String> labels = new TreeMap<>();
     labels.put(Keys.NAME, key.nodeWright());
@@ -27,7 +27,7 @@ final class JobLabels {
     return labels;
   }
 
-  /// What the labels alone tell of a Job; empty when they leave package or stage open.
+  /// Identifies a Job from its labels alone; empty if the package or stage cannot be parsed.
   static Optional<JobKey> key(Map<String, String> labels, String nodeWright, String node) {
     Optional<PackageRef> ref = refOf(NullDefaults.text(labels.get(Keys.PACKAGE)));
     Optional<Stage> stage = Stage.of(NullDefaults.text(labels.get(Keys.STAGE)));
@@ -36,7 +36,8 @@ final class JobLabels {
         : Optional.empty();
   }
 
-  /// The first split of `<package>-<version>` that leaves a version; a name ends in a letter.
+  /// Splits `<package>-<version>` at the first hyphen that follows a letter and precedes a valid
+  /// version.
   private static Optional<PackageRef> refOf(String label) {
     for (int dash = label.indexOf('-'); dash >= 0; dash = label.indexOf('-', dash + 1)) {
       String version = label.substring(dash + 1);

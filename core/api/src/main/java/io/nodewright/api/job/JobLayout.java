@@ -3,66 +3,68 @@ package io.nodewright.api.job;
 import io.nodewright.engine.interrupt.InterruptEvidence;
 import java.util.List;
 
-/// Words of the objects that run a stage, shared by who builds them and who reads them.
+/// The variable names, container names and paths in stage and interrupt Jobs, shared by the code
+/// that builds them and the code that reads them.
 public final class JobLayout {
 
-  /// Variable of the agent: where it logs.
+  /// Agent environment variable: the host directory for logs.
   public static final String LOG_DIR = "SKYHOOK_LOG_DIR";
 
-  /// Variable of the agent: where it keeps packages and flags.
+  /// Agent environment variable: the host directory for packages and completion flags.
   public static final String ROOT_DIR = "SKYHOOK_ROOT_DIR";
 
-  /// Variable of the agent: whether it copies resolv.conf.
+  /// Agent environment variable: whether to copy `resolv.conf`.
   public static final String COPY_RESOLV = "COPY_RESOLV";
 
-  /// Variable of the agent: identity of the package at one generation.
+  /// Agent environment variable: identifies the package at one generation of its NodeWright.
   public static final String RESOURCE_ID = "SKYHOOK_RESOURCE_ID";
 
-  /// Variable of the agent: the node's rollout position.
+  /// Agent environment variable: the node's position in the rollout.
   public static final String NODE_ORDER = "SKYHOOK_NODE_ORDER";
 
-  /// The five variables that the operator sets, in a fixed order. They come last, so they win over
-  /// an entry of the package with the same name.
+  /// The variables that the operator sets, in order. They come last in a container's `env`, so they
+  /// override a package's variable of the same name.
   public static final List<String> OPERATOR_VARIABLES =
       List.of(LOG_DIR, ROOT_DIR, COPY_RESOLV, RESOURCE_ID, NODE_ORDER);
 
-  /// The only variable of the copy container.
+  /// The copy container's only environment variable: the host directory to copy the package to.
   public static final String COPY_DIR = "SKYHOOK_DIR";
 
-  /// Makes any agent run the steps that it has marked as done. It follows the other variables.
+  /// Makes the agent rerun steps that it has flagged as done. Set after [#OPERATOR_VARIABLES].
   static final String ALWAYS_RUN = "OVERLAY_ALWAYS_RUN_STEP";
 
   /// The init container of an interrupt Job.
   public static final String INTERRUPT_CONTAINER = InterruptEvidence.CONTAINER;
 
-  /// The main container of every Pod of ours.
+  /// The main container of stage and interrupt pods. It exits at once; init containers do the work.
   public static final String MAIN_CONTAINER = "done";
 
-  /// Where the host is mounted.
+  /// Where the host's root file system is mounted.
   public static final String ROOT_MOUNT_PATH = "/root";
 
-  /// Where the package's image has its content, and where what we add is mounted.
+  /// The package's directory in its image. Config files and node metadata are mounted below it.
   public static final String PACKAGE_PATH = "/skyhook-package";
 
   /// Where node metadata is mounted.
   public static final String METADATA_MOUNT_PATH = PACKAGE_PATH + "/node-metadata";
 
-  /// Where config files are mounted, one mount a key.
+  /// Where config files are mounted, with one mount per key.
   public static final String CONFIG_MOUNT_PATH = PACKAGE_PATH + "/configmaps";
 
-  /// Keys of a node-metadata ConfigMap.
+  /// The key of the node's annotations in a node-metadata ConfigMap.
   public static final String ANNOTATIONS_JSON = "annotations.json";
 
-  /// See [#ANNOTATIONS_JSON].
+  /// The key of the node's labels in a node-metadata ConfigMap.
   public static final String LABELS_JSON = "labels.json";
 
-  /// See [#ANNOTATIONS_JSON].
+  /// The key of the package list in a node-metadata ConfigMap.
   public static final String PACKAGES_JSON = "packages.json";
 
-  /// Condition of a Job that the controller has decided to fail.
+  /// The Job condition that the Job controller sets once it has decided to fail the Job.
   public static final String FAILURE_TARGET = "FailureTarget";
 
-  /// Condition of a Pod that something outside ended.
+  /// The Pod condition that Kubernetes sets when a disruption, such as an eviction, terminates the
+  /// Pod.
   public static final String DISRUPTION_TARGET = "DisruptionTarget";
 
   private JobLayout() {}

@@ -11,21 +11,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Merge patches of our Jobs. Each names the Job's UID: for another Job of that name the API server
-/// answers 409.
+/// Merge patches for the operator's Jobs. Each includes the Job's UID, so the API server rejects it
+/// for another Job of the same name.
 public final class JobPatches {
 
   private static final int LONGEST_CAUSE = 1024;
 
   private JobPatches() {}
 
-  /// Suspends or resumes.
+  /// Sets `spec.suspend`.
   public static String suspend(Action.SuspendJob action) {
     return Patches.merge(
         action.seen().uid(), Map.of(), Map.of("spec", Map.of("suspend", action.suspend())));
   }
 
-  /// Ends an interrupt Job for its restarts: with its bound lowered the Job controller fails it.
+  /// Fails an interrupt Job that has restarted too often, by lowering its `backoffLimit`.
   public static String end(Action.EndInterruptJob action) {
     Map<String, Object> annotations = new HashMap<>();
     annotations.put(Keys.RESTART_LIMIT_EXCEEDED, Integer.toString(action.restarts()));
@@ -42,7 +42,7 @@ public final class JobPatches {
     return text.length() <= LONGEST_CAUSE ? text : text.substring(0, LONGEST_CAUSE);
   }
 
-  /// Notes what was told.
+  /// Stores the action's notes in [Keys#TOLD].
   public static String note(Action.NoteOnJob action) {
     return Patches.merge(
         action.seen().uid(),
@@ -54,7 +54,7 @@ public final class JobPatches {
   ///
   /// @param events the Job's `FailedCreate` events
   public static String note(Action.NoteOnJob action, List<Event> events) {
-    // Each try has a new pod name, which would make an unchanged cause look new.
+    // Strip the pod name, which differs on each attempt and would make an unchanged cause look new.
     String message =
         events.stream()
             .max(Comparator.comparing(event -> NullDefaults.text(event.getLastTimestamp())))
@@ -71,7 +71,7 @@ public final class JobPatches {
             .orElse(action));
   }
 
-  /// Marker, time to live and the end of an older operator's log tail, in one write.
+  /// Marks the Job's result as recorded, sets its TTL and removes [Keys#LAST_LOGS], in one patch.
   public static String markProcessed(Action.MarkJobProcessed action) {
     Map<String, Object> annotations = new HashMap<>();
     annotations.put(Keys.STATE_RECORDED, Keys.TRUE);

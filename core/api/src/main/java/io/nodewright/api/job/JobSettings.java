@@ -6,16 +6,15 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What an operator's settings say about the Jobs and ConfigMaps that it writes.
+/// The operator settings that Jobs and ConfigMaps are built from.
 ///
-/// @param namespace where they live
-/// @param agentImage default agent
+/// @param namespace where they are created
+/// @param agentImage the agent image for packages that do not override it
 /// @param copyDirRoot host directory that packages are copied to
 /// @param agentLogRoot host directory of the agent's logs
 /// @param imagePullSecret the pull Secrets of package Pods, separated by commas; empty for none
-/// @param interruptMemory memory of an interrupt's container, a quantity as written
-/// @param runtimeRequiredTaint the configured taint
-/// @param legacyEnabled whether the older group's taint is tolerated too
+/// @param interruptMemory memory of an interrupt's container, as a Kubernetes quantity
+/// @param legacyEnabled whether Skyhook's runtime-required taint is also tolerated
 /// @param priorityClassName PriorityClass of stage and interrupt pods; empty for none
 /// @param pullPolicy pull policy of the package and agent images in stage pods
 @RecordBuilder
@@ -55,7 +54,6 @@ public record JobSettings(
         "Always");
   }
 
-  /// The pull Secrets, as a Pod refers to them.
   List<LocalObjectReference> pullSecrets() {
     return Stream.of(imagePullSecret.split(",", -1))
         .filter(name -> !name.isEmpty())

@@ -24,12 +24,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the part of a Pod template that is compared with the spec.
+/// Extracts the parts of a Job's Pod template that the engine compares with the package's spec.
 final class JobTemplates {
 
   private JobTemplates() {}
 
-  /// @param packageName whose volume holds the config files
+  /// @param packageName determines which volume holds the config files
   static JobTemplate read(PodSpec pod, String packageName) {
     List<Container> init = NullDefaults.list(pod.getInitContainers());
     if (init.isEmpty()) {
@@ -53,8 +53,8 @@ final class JobTemplates {
     return main.isEmpty() ? "" : NullDefaults.text(main.getFirst().getImage());
   }
 
-  /// The entries before the operator's own, which stand last; an entry of the package may have the
-  /// name of one of those and stays.
+  /// The package's own variables, which precede the operator's. One that shares a name with an
+  /// operator variable is kept.
   private static List<EnvEntry> packageEnv(List<EnvVar> all) {
     Set<String> own = new HashSet<>(JobLayout.OPERATOR_VARIABLES);
     int end = all.size();

@@ -25,16 +25,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Reads Jobs.
+/// Converts the operator's Jobs to the engine's view.
 public final class JobViews {
 
   private static final int NO_ALLOWANCE = -1;
 
   private JobViews() {}
 
-  /// What was seen of a Job, without its Pods; empty when it is not one of ours: no label of a
-  /// NodeWright, nothing that tells package, stage and node, or nobody's and somebody else's by its
-  /// controller, whatever its labels say. Such a one is met by its name alone.
+  /// The view of a Job, without its Pods. Empty if the Job does not identify its NodeWright,
+  /// package, stage and node, or if its controller is not the NodeWright in its label. The operator
+  /// notices such a Job only through a name conflict.
   public static Optional<JobFacts> of(Job stored) {
     ObjectMeta meta = stored.getMetadata();
     JobSpec spec = stored.getSpec();
@@ -76,7 +76,7 @@ public final class JobViews {
         List.of());
   }
 
-  /// What runs, from the last argument of the only init container.
+  /// Reads the interrupt from the last argument of the only init container.
   private static InterruptRun run(Map<String, String> annotations, PodSpec pod) {
     List<String> arguments =
         NullDefaults.list(pod.getInitContainers()).stream()
@@ -98,8 +98,8 @@ public final class JobViews {
         .orElse("");
   }
 
-  /// The identity from the annotation of the Job, else of its Pod template, else from the labels;
-  /// the NodeWright is always the label's, by which the Job was found.
+  /// Takes the package and stage from the Job's annotation, else its Pod template's, else its
+  /// labels. The NodeWright always comes from the label, which is how the Job was listed.
   private static Optional<JobKey> key(ObjectMeta meta, PodTemplateSpec template, PodSpec pod) {
     Map<String, String> labels = NullDefaults.map(meta.getLabels());
     String nodeWright = NullDefaults.text(labels.get(Keys.NAME));
@@ -151,7 +151,7 @@ public final class JobViews {
         : Times.parse(status.getStartTime()).orElse(Instant.EPOCH);
   }
 
-  /// One per line; what a line says is the engine's.
+  /// Splits the annotation into lines, which the engine interprets.
   private static SortedSet<String> told(@Nullable String text) {
     return text == null ? Collections.emptySortedSet() : new TreeSet<>(text.lines().toList());
   }

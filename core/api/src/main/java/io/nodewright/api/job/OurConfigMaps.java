@@ -14,20 +14,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Builds the two kinds of ConfigMaps that we own.
+/// Builds package ConfigMaps and node-metadata ConfigMaps.
 public final class OurConfigMaps {
 
   private static final JsonMapper JSON = new JsonMapper();
 
   private final JobSettings settings;
 
-  /// @param settings of the operator that writes
   public OurConfigMaps(JobSettings settings) {
     this.settings = settings;
   }
 
-  /// A package's config files; without any it is there all the same, so that a first one is a
-  /// change that can be seen.
+  /// The ConfigMap with a package's config files. It exists even if there are none, so that adding
+  /// the first one is detected as a change.
   public ConfigMap ofPackage(NodeWrightView owner, PackageSpec spec) {
     return new ConfigMapBuilder()
         .withNewMetadata()
@@ -45,9 +44,10 @@ public final class OurConfigMaps {
         .build();
   }
 
-  /// What the packages of a NodeWright may know of the node they run on.
+  /// The node-metadata ConfigMap, which gives packages their node's labels and annotations and the
+  /// NodeWright's package list.
   ///
-  /// @param packages fingerprint of the packages, kept beside them
+  /// @param packages a fingerprint of the package list, stored as an annotation
   public ConfigMap ofNode(NodeWrightView owner, Node node, String packages) {
     String name = node.getMetadata().getName();
     return new ConfigMapBuilder()

@@ -3,21 +3,19 @@ package io.nodewright.api.job;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobKey;
 
-/// A Pod of a Job of ours.
+/// A Pod of one of the operator's Jobs, which is one attempt at a stage.
 ///
-/// @param jobUid UID of the Job that controls it; empty when it was taken from its Job
-/// @param key what it is for, by its own annotation and labels
-/// @param identified whether its package annotation can be read: if not, it tells nothing of its
-///   Job's progress
-/// @param attempt what was seen of it
+/// @param jobUid the UID of its Job; empty if the Pod is orphaned
+/// @param key its NodeWright, package, stage and node, from its own annotation and labels
+/// @param identified whether its package annotation is readable; if not, it does not count as an
+///   attempt of its Job
 public record OwnedAttempt(String jobUid, JobKey key, boolean identified, Attempt attempt) {
 
-  /// The node it is bound to.
   public String node() {
     return key.node();
   }
 
-  /// Whether it may still be at work on its node.
+  /// Whether the Pod may still be running.
   public boolean alive() {
     return switch (attempt.phase()) {
       case PENDING, RUNNING, UNKNOWN -> true;

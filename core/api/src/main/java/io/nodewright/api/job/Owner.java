@@ -6,15 +6,12 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.nodewright.api.Keys;
 import java.util.Optional;
 
-/// The NodeWright that owns what we create.
-///
-/// @param name its name
-/// @param uid its UID
+/// The NodeWright that owns the Jobs and ConfigMaps created for it.
 public record Owner(String name, String uid) {
 
   private static final String KIND = "NodeWright";
 
-  /// The reference that an object of ours carries.
+  /// A controller owner reference to this NodeWright.
   public OwnerReference reference() {
     return new OwnerReferenceBuilder()
         .withApiVersion(Keys.GROUP_VERSION)
@@ -26,7 +23,7 @@ public record Owner(String name, String uid) {
         .build();
   }
 
-  /// Whose an object is, seen from this owner.
+  /// Classifies an object by its controller, relative to this NodeWright.
   public Claim claimOn(HasMetadata object) {
     Optional<OwnerReference> controller = Owners.controller(object.getMetadata());
     if (controller.isEmpty()) {
@@ -41,7 +38,8 @@ public record Owner(String name, String uid) {
         : Claim.FOREIGN;
   }
 
-  /// Whether the name of the object is for us, now or once it is gone: not somebody else's.
+  /// Whether the object belongs to this NodeWright or to a deleted one of the same name, so that
+  /// its name is or will become available.
   public boolean mayHave(HasMetadata object) {
     return switch (claimOn(object)) {
       case OURS, OUR_PREDECESSORS -> true;
@@ -49,15 +47,15 @@ public record Owner(String name, String uid) {
     };
   }
 
-  /// Whose an object under a name of ours is.
+  /// Who controls an existing object whose name the operator wants to use.
   public enum Claim {
-    /// This NodeWright's.
+    /// This NodeWright controls the object.
     OURS,
-    /// A deleted NodeWright's of the same name: it goes by and by.
+    /// A deleted NodeWright of the same name controls the object, which will be garbage-collected.
     OUR_PREDECESSORS,
-    /// It has no controller.
+    /// The object has no controller.
     NOBODYS,
-    /// Somebody else's.
+    /// Something else controls the object.
     FOREIGN
   }
 }

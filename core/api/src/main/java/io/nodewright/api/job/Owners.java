@@ -6,7 +6,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
 import java.util.Optional;
 
-/// Controller owners of objects.
+/// Finds an object's controller owner reference.
 final class Owners {
 
   private Owners() {}

@@ -11,26 +11,23 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The annotation `package` of Jobs and Pods: the full identity that labels may shorten.
+/// The `package` annotation of Jobs and Pods. It identifies the package in full, whereas labels may
+/// be truncated.
 ///
-/// @param ref name and version
-/// @param nodeWright the owner's name
-/// @param stage the stage
-/// @param image the bare image
-/// @param containerSha the pinned digest; empty when none is pinned
+/// @param image without tag or digest
+/// @param containerSha the pinned digest; empty if there is none
 public record PackageIdentity(
     PackageRef ref, String nodeWright, Stage stage, String image, String containerSha) {
 
   private static final JsonMapper JSON = new JsonMapper();
 
-  /// Identity of a package for the stage of a Job.
   public static PackageIdentity of(JobKey key, PackageSpec spec) {
     return new PackageIdentity(
         spec.ref(), key.nodeWright(), key.stage(), spec.image(), spec.containerSha());
   }
 
-  /// Reads the annotation; empty when it is absent or unreadable. The older member `invalid` and
-  /// members of something newer do not matter.
+  /// Parses the annotation; empty if it is absent or malformed. Unknown fields are ignored,
+  /// including the obsolete `invalid`.
   public static Optional<PackageIdentity> parse(@Nullable String text) {
     if (text == null) {
       return Optional.empty();
@@ -55,7 +52,7 @@ public record PackageIdentity(
     }
   }
 
-  /// The annotation's value: compact, members in a fixed order.
+  /// The annotation's value: compact JSON with its fields in a fixed order.
   public String json() {
     ObjectNode json = JSON.createObjectNode();
     json.put("name", ref.name());

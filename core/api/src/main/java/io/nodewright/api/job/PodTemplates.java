@@ -6,15 +6,14 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.nodewright.api.Keys;
 import java.util.Map;
 
-/// The Pod templates of Jobs, which are most of a Job. Builders copy what they are given all the
-/// way down, once at each level above it; so a template is made without one, and set into the Job
-/// when that is built.
+/// Creates Pod templates without fabric8's builders, which deep-copy their input at every level of
+/// nesting. A template is most of a Job, so callers set it after building the Job.
 final class PodTemplates {
 
   private PodTemplates() {}
 
-  /// @param identity of the package, as its annotation has it
-  /// @param pod belongs to the template from now on
+  /// @param identity the value of the package annotation
+  /// @param pod used without copying
   static PodTemplateSpec of(Map<String, String> labels, String identity, PodSpec pod) {
     return new PodTemplateSpec(
         new ObjectMetaBuilder()

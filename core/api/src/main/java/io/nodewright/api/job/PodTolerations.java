@@ -7,7 +7,7 @@ import io.nodewright.engine.rollout.Taint;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The tolerations of every Pod of ours, in a fixed order.
+/// The tolerations of stage and interrupt pods, in a fixed order.
 final class PodTolerations {
 
   private static final Taint LEGACY =
@@ -35,7 +35,7 @@ final class PodTolerations {
       all.add(equal(LEGACY));
     }
     for (Taint taint : UNHEALTHY) {
-      // A user's entry for the same taint, with or without a time limit, takes its place.
+      // A user's toleration of the same taint, with or without a time limit, replaces this default.
       if (additional.stream().noneMatch(each -> each.tolerates(taint))) {
         all.add(
             new TolerationBuilder()

@@ -19,11 +19,12 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The containers of a package stage's Pod: copy, work and check on the host, then one that ends
-/// well so that the Pod can.
+/// The containers of a stage's Pod. Three init containers copy the package to the host, run the
+/// stage and check it. The main container then exits at once, so that the Pod succeeds.
 final class StageContainers {
 
-  /// Only `/bin/sh`, `mkdir` and `cp` of the package's image; a repeat overwrites.
+  /// Needs only `/bin/sh`, `mkdir` and `cp` in the package's image. Running it again overwrites the
+  /// files.
   private static final String COPY =
       "set -e; dst=\"/root${SKYHOOK_DIR:?}\"; mkdir -p \"$dst\"; cp -R /skyhook-package/* \"$dst\"";
 
@@ -38,7 +39,7 @@ final class StageContainers {
     this.settings = settings;
   }
 
-  /// Copy, work and check.
+  /// The init containers: copy the package, run the stage, and run its check.
   List<Container> init(StageJob stage) {
     PackageSpec spec = stage.spec();
     String word = stage.key().stage().word();
@@ -57,7 +58,7 @@ final class StageContainers {
         agent(stage, names.get(2), word + "-check", mounts));
   }
 
-  /// The main container: the package's image, which is known to have a shell.
+  /// The no-op main container. It uses the package's image, which is known to have a shell.
   Container main(PackageSpec spec) {
     return new ContainerBuilder()
         .withName(JobLayout.MAIN_CONTAINER)
@@ -105,7 +106,7 @@ final class StageContainers {
         .build();
   }
 
-  /// The package's own first, so that the operator's win.
+  /// The package's variables come first, so that the operator's override them.
   private List<EnvVar> environment(StageJob stage) {
     List<EnvVar> all = new ArrayList<>();
     stage.spec().env().forEach(each -> all.add(JSON.readValue(each.definition(), EnvVar.class)));
@@ -120,7 +121,8 @@ final class StageContainers {
     return AgentVariables.of(settings, stage);
   }
 
-  /// One mount a config file: a mounted directory would hide files that the image ships there.
+  /// Mounts each config file separately, because mounting the directory would hide files that the
+  /// image has there.
   private static List<VolumeMount> mounts(StageJob stage) {
     List<VolumeMount> mounts = new ArrayList<>();
     mounts.add(

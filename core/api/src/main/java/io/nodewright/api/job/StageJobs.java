@@ -19,22 +19,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Builds the Jobs of package stages. Interrupt Jobs differ in nearly every field and get a builder
-/// of their own.
+/// Builds the Jobs that run package stages. See [InterruptJobs] for interrupts.
 public final class StageJobs {
 
   private final JobSettings settings;
   private final StageContainers containers;
   private final PodTolerations tolerations;
 
-  /// @param settings of the operator that writes
   public StageJobs(JobSettings settings) {
     this.settings = settings;
     this.containers = new StageContainers(settings);
     this.tolerations = new PodTolerations(settings);
   }
 
-  /// The Job as it is created.
+  /// Builds the Job for a stage.
   ///
   /// @throws IllegalStateException for an interrupt stage
   public Job build(StageJob stage) {

@@ -1,5 +1,5 @@
-/// Jobs, Pods and ConfigMaps of ours, both ways: as the engine sees them, and as they are written,
-/// by whoever writes them. Objects that are not ours give an empty answer.
+/// Builds and patches the operator's Jobs and ConfigMaps, and converts them and their Pods to the
+/// engine's views. Converting an object that the operator does not own gives an empty result.
 @NullMarked
 package io.nodewright.api.job;
 

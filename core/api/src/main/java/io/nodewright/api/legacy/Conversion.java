@@ -12,13 +12,14 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Converts a legacy object to its target. Works on JSON so that values keep the form their author
-/// gave them, and applying the renamed manifest later changes nothing.
+/// Converts a legacy object (the source) to its equivalent in the current API group (the target).
+/// Works on JSON so that values keep the form their author gave them, and applying the renamed
+/// manifest later changes nothing.
 public final class Conversion {
 
   private Conversion() {}
 
-  /// The object that the mirror creates. Labels and other annotations stay behind: a GitOps tool
+  /// The target to create for a source. Labels and other annotations are not copied: a GitOps tool
   /// would prune an object that has its tracking label but is not in Git.
   public static ObjectNode target(LegacyKind kind, JsonNode source) {
     ObjectNode target = JsonNodeFactory.instance.objectNode();
@@ -76,7 +77,7 @@ public final class Conversion {
         && update(source, target).isEmpty();
   }
 
-  /// Whether the two specs mean something different.
+  /// Whether the two specs differ semantically.
   public static boolean differ(JsonNode source, JsonNode target) {
     return !SpecFingerprint.of(kindOf(target), source)
         .equals(SpecFingerprint.of(kindOf(target), target));
@@ -92,9 +93,9 @@ public final class Conversion {
     operation(patch, "add", "/metadata/annotations/" + key.replace("/", "~1")).put("value", value);
   }
 
-  /// A merge patch of the status subresource that copies the configMap keys still rolling out,
-  /// which select the `configInterrupts` that nodes owe. Empty once the NodeWright keeps its own
-  /// record.
+  /// A merge patch of the status subresource that copies the Skyhook's `configUpdates`, which
+  /// determine the `configInterrupts` that nodes still have to run. Empty once the NodeWright
+  /// tracks them itself.
   public static Optional<String> configUpdates(JsonNode skyhook, JsonNode target) {
     JsonNode updates = skyhook.at("/status/configUpdates");
     if (updates.isEmpty()
@@ -139,7 +140,6 @@ public final class Conversion {
     return warnings;
   }
 
-  /// The object's `metadata.name`.
   public static String name(JsonNode object) {
     return object.at("/metadata/name").stringValue("");
   }
@@ -149,7 +149,6 @@ public final class Conversion {
     return object.at("/metadata/annotations").path(key).stringValue("");
   }
 
-  /// Whether the object has a deletion timestamp.
   public static boolean terminating(JsonNode object) {
     return object.path("metadata").hasNonNull("deletionTimestamp");
   }

@@ -32,10 +32,10 @@ public record LegacyRules(
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
-  /// The longest name that fits into the keys that the operator writes on nodes.
+  /// The longest name that fits into the operator's node annotation keys.
   private static final int MAX_NAME_LENGTH = 50;
 
-  /// Reviews a create.
+  /// Validates a create.
   public Review onCreate(JsonNode object) {
     String name = Conversion.name(object);
     Review converted = validate(object);

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Why a NodeWright is not reconciled until its migration can continue.
+/// Why a NodeWright is not reconciled until the migration from Skyhook can continue.
 ///
 /// @param reason the reason of the [#CONDITION] condition
 /// @param message the cause and the remedy
@@ -63,7 +63,8 @@ public record MigrationHold(String reason, String message) {
             .formatted(Keys.LEGACY_GROUP, cause));
   }
 
-  /// The hold on a NodeWright that would otherwise run its packages a second time.
+  /// The hold on a NodeWright whose Skyhook state could not be adopted. Without it, the packages
+  /// would run a second time.
   public static MigrationHold adoptionFailed(String cause) {
     return new MigrationHold(
         "AdoptionFailed", "Failed to adopt the Skyhook's state; retrying: " + cause);

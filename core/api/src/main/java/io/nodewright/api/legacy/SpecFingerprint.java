@@ -12,10 +12,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Identifies a spec by its meaning, so that `5m0s` equals `5m` and a default equals an absent
-/// field.
+/// Hashes a spec semantically, so that `5m0s` equals `5m` and a default equals an absent field.
 ///
-/// It can change between releases. The mirror records it again whenever both specs agree.
+/// The hash can change between releases, so it is recorded again whenever a legacy object and its
+/// mirror agree.
 final class SpecFingerprint {
   private SpecFingerprint() {}
 

@@ -34,7 +34,7 @@ final class CronExpression {
   private final Set<NthWeekday> nthWeekdays = new HashSet<>();
   private final boolean bothDayFieldsRestricted;
 
-  /// Such as `SAT#1`. Sunday is day 0.
+  /// The nth occurrence of a weekday in a month, such as `SAT#1`. Sunday is day 0.
   private record NthWeekday(int day, int occurrence) {
     static NthWeekday parse(String item) {
       String[] parts = item.split("#", 2);

@@ -14,7 +14,7 @@ enum CronField {
   MONTH("month", 1, 12, "JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC"),
   DAY_OF_WEEK("day of week", 0, 6, "SUN MON TUE WED THU FRI SAT");
 
-  /// Sunday at the end of a week. Only an explicit value reaches it, never `*` or `1/2`.
+  /// Sunday written as 7. Only an explicit value selects it, never `*` or `1/2`.
   private static final int LAST_SUNDAY = 7;
 
   private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]+");
@@ -32,7 +32,7 @@ enum CronField {
     this.names = names;
   }
 
-  /// The items of a list. Like CronJob, this skips empty ones.
+  /// Splits a comma-separated list. Like CronJob, this skips empty items.
   static List<String> items(String list) {
     return Stream.of(list.split(",", -1)).filter(item -> !item.isEmpty()).toList();
   }
@@ -57,7 +57,7 @@ enum CronField {
     return items.stream().noneMatch(item -> isWildcard(item) && step(item) == 1);
   }
 
-  /// A single number or name.
+  /// Parses a single number or name.
   int value(String text) {
     int named = names.isEmpty() ? -1 : List.of(names.split(" ", -1)).indexOf(text);
     int value = named < 0 ? number(text) : first + named;

@@ -23,7 +23,8 @@ final class CronSchedule implements Window.Schedule {
   /// @throws IllegalArgumentException if the expression is invalid or matches no date
   CronSchedule(String expression, ZoneId zone) {
     this.zone = zone;
-    // CronJob has no `||` or `|`, but a stored policy may, and an invalid one holds its nodes.
+    // Unlike CronJob, accept `||` and `|`: a stored policy may use them, and an invalid policy
+    // blocks its nodes.
     this.alternatives =
         Stream.of(expression.toUpperCase(Locale.ROOT).split("\\|\\|", -1))
             .filter(part -> !part.isBlank())

@@ -110,7 +110,7 @@ public final class MaintenancePolicies {
             .toList());
   }
 
-  /// A phase from a newer release still counts against the budget, but permits nothing.
+  /// A slot in a phase from a newer release still counts against the budget, but permits no work.
   private static MaintenanceSlot read(SlotStatus stored) {
     return new MaintenanceSlot(
         NullDefaults.text(stored.nodeWright()),

@@ -9,8 +9,9 @@ import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The ConfigMaps by which the operator knows of MaintenancePolicies that it may no longer list.
-/// Each is owned by its policy, so the garbage collector deletes it without the operator's help.
+/// Marker ConfigMaps that record each MaintenancePolicy's existence, in case the operator later
+/// cannot list policies. Each is owned by its policy, so it is garbage-collected without the
+/// operator's help.
 public final class PolicyMarkers {
   private PolicyMarkers() {}
 

@@ -22,8 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Decodes a MaintenancePolicy's spec and collects its problems. Admission rejects them; a stored
-/// policy that has any holds its nodes.
+/// Decodes a MaintenancePolicy's spec and collects its problems. Admission rejects them, and a
+/// stored policy that has any blocks disruptions on its nodes.
 final class SpecDecoder {
   private static final Pattern LIMIT = Pattern.compile("([0-9]{1,9})|(100|[0-9]{1,2})%");
 
@@ -68,7 +68,8 @@ final class SpecDecoder {
         limit(spec.maxUnavailable()),
         topology == null ? "" : NullDefaults.text(topology.key()),
         topology == null ? 1 : Math.max(0, NullDefaults.number(topology.maxDomains(), 1)),
-        // An incomplete list of windows could end drains that are allowed.
+        // Drop all windows if any is invalid, because a partial list could stop drains that are
+        // allowed.
         windows.size() == storedWindows.size() ? windows : List.of(),
         duration("soak", NullDefaults.text(spec.soak())),
         expressions,
@@ -77,7 +78,7 @@ final class SpecDecoder {
         afterHealthy(NullDefaults.text(spec.uncordon())));
   }
 
-  /// An invalid selector could have meant any node.
+  /// An invalid selector selects every node, because it could have meant any of them.
   private LabelSelector selector(MaintenancePolicySpec spec) {
     Optional<String> problem = SelectorProblem.of(spec.nodeSelector());
     problem.ifPresent(text -> problems.add("spec.nodeSelector." + text));

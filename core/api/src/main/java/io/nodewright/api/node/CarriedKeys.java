@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The keys that a node carries of one NodeWright, as texts; one of these becomes one [NodeRecord].
+/// The raw values of one NodeWright's annotations and status label on a node, from which a
+/// [NodeRecord] is parsed.
 final class CarriedKeys {
 
   private final Map<NodeEdit.Key, String> texts = new EnumMap<>(NodeEdit.Key.class);
@@ -32,7 +33,6 @@ final class CarriedKeys {
     };
   }
 
-  /// The texts of a record.
   static CarriedKeys of(NodeRecord record) {
     CarriedKeys carried = new CarriedKeys();
     carried.put(NodeEdit.Key.STATE, record.stateText());
@@ -52,12 +52,12 @@ final class CarriedKeys {
     texts.put(key, text);
   }
 
-  /// The text under a key; [NodeRecord#ABSENT] when there is none.
+  /// The value of a key; [NodeRecord#ABSENT] if it is not set.
   String text(NodeEdit.Key key) {
     return Objects.requireNonNullElse(texts.get(key), NodeRecord.ABSENT);
   }
 
-  /// Whether the node has any annotation of these.
+  /// Whether any of the annotations is set.
   boolean annotated() {
     return texts.entrySet().stream()
         .anyMatch(

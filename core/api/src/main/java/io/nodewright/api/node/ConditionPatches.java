@@ -9,13 +9,13 @@ import java.time.Instant;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 
-/// Patches of a NodeWright's two conditions on a Node.
+/// Patches for a NodeWright's `NotReady` and `Erroring` conditions on a Node.
 public final class ConditionPatches {
 
   private ConditionPatches() {}
 
-  /// A strategic merge patch of `nodes/<node>/status`. It names the UID that was seen; for another
-  /// node of the same name the API server refuses it with 422, `field is immutable`.
+  /// A strategic merge patch of the Node's status. It includes the observed UID, so the API server
+  /// rejects it with 422 (`field is immutable`) for another Node of the same name.
   public static String of(SetNodeConditions action) {
     String name = action.nodeWright();
     NodeConditions wanted = action.wanted();

@@ -19,7 +19,8 @@ public final class CordonClaims {
   /// The API server derives this from the operator's user agent.
   private static final String OPERATOR = "nodewright-operator";
 
-  /// Whoever wrote one of these cordoned for a NodeWright, possibly as an earlier operator.
+  /// A field manager that owns one of these annotations cordoned the node for a NodeWright. It may
+  /// be an earlier operator.
   private static final List<String> OWNER_RECORDS =
       List.of(
           "f:" + Keys.cordon(""),
@@ -38,9 +39,10 @@ public final class CordonClaims {
         .toList();
   }
 
-  /// Extends the patch that leaves a cordon to another manager so that it also gives up our
-  /// ownership of the field. Otherwise the node would stay cordoned after that manager withdraws.
-  /// While we still hold the cordon, only an earlier operator gives it up: see [#beforeRemoving].
+  /// Extends a patch that leaves a cordon to another field manager, so that it also drops our
+  /// ownership of `spec.unschedulable`. Otherwise the node would stay cordoned after that manager
+  /// withdraws. If the operator still needs the cordon, only an earlier operator's ownership is
+  /// dropped: see [#beforeRemoving].
   ///
   /// @param node the version of the node that `patch` is conditional on
   public static JsonPatch handOver(JsonPatch patch, Action.PatchNode action, Node node) {
@@ -56,8 +58,9 @@ public final class CordonClaims {
     return new JsonPatch(operations);
   }
 
-  /// The patch to send before an owner annotation is removed, if an earlier operator cordoned with
-  /// it. Without the annotation, that operator's claim would look foreign and never be lifted.
+  /// The patch to send before removing a cordon annotation that an earlier operator wrote. Without
+  /// the annotation, that operator's ownership of `spec.unschedulable` would look foreign, and the
+  /// cordon would never be lifted.
   public static Optional<JsonPatch> beforeRemoving(String annotation, Node node) {
     List<PatchOperation> operations = new ArrayList<>(disownEarlierOperator(node, annotation));
     if (operations.isEmpty()) {

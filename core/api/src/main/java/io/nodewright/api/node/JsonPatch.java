@@ -6,22 +6,20 @@ import java.util.List;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 
-/// A JSON Patch: applied as a whole or not at all, and refused with 422 when a test fails.
+/// A JSON Patch. The API server applies it atomically, and rejects it with 422 if a `test` fails.
 ///
-/// @param operations in order; empty when there is nothing to change
+/// @param operations in order; empty if there is nothing to change
 public record JsonPatch(List<PatchOperation> operations) {
 
-  /// Copies the operations.
   public JsonPatch {
     operations = List.copyOf(operations);
   }
 
-  /// Whether there is nothing to send.
   public boolean empty() {
     return operations.isEmpty();
   }
 
-  /// A JSON pointer of these members.
+  /// Builds a JSON pointer from unescaped path segments.
   static String pointer(String... members) {
     StringBuilder pointer = new StringBuilder();
     for (String member : members) {
@@ -30,7 +28,7 @@ public record JsonPatch(List<PatchOperation> operations) {
     return pointer.toString();
   }
 
-  /// The patch as it is sent, with media type `application/json-patch+json`.
+  /// The request body, of media type `application/json-patch+json`.
   public String json() {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = NodeStates.JSON.createGenerator(ObjectWriteContext.empty(), text)) {
@@ -47,7 +45,7 @@ public record JsonPatch(List<PatchOperation> operations) {
       case PatchOperation.Test(String path, String text) -> member(json, "test", path, text);
       case PatchOperation.TestAbsent(String path) -> {
         member(json, "test", path);
-        // The API server answers a test without a value with a broken connection.
+        // The API server drops the connection if a test has no value, so send null.
         json.writeNullProperty("value");
       }
       case PatchOperation.TestOn(String path) -> {

@@ -31,7 +31,8 @@ public final class LabelPatches {
     return new JsonPatch(tests);
   }
 
-  /// Tests no derived label, so that a concurrent correction never fails a rollout's write.
+  /// Does not test the old value of a label other than `bootstrapped`, so that a concurrent
+  /// correction never fails a rollout's write.
   static void add(
       NodeEdit.Relabel edit,
       NodeView seen,

@@ -14,17 +14,17 @@ import java.util.TreeSet;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/// Reads one member of a node's record. A member that is `null` counts as absent, as it does for
-/// the original's tools.
+/// Parses one package's entry in the `nodeState` annotation. A `null` field counts as absent, as it
+/// does in upstream's tools.
 final class MemberReader {
 
-  /// Member of our own: the place of a run among the runs of a package's recorded versions.
+  /// An addition to upstream's format: orders a package's entries, of which the highest is current.
   static final String SEQUENCE = "sequence";
 
-  /// Member of our own: identifies the configMap that the node ran.
+  /// An addition to upstream's format: identifies the `configMap` that the node ran.
   static final String CONFIG_DIGEST = "configDigest";
 
-  // The members of [PendingWork].
+  // This field and the following ones make up [PendingWork].
   static final String CHANGED_KEYS = "changedKeys";
   static final String INTERRUPT_ID = "interruptID";
   static final String INSTALLED_VERSION = "installedVersion";
@@ -50,14 +50,14 @@ final class MemberReader {
   private String installedImage = "";
   private String installedSha = "";
 
-  /// @param text the whole annotation, of which unknown members are cut out as they are
-  /// @param key the member's key
+  /// @param text the whole annotation, from which unknown fields are copied verbatim
+  /// @param key the entry's key, `name|version`
   MemberReader(String text, String key) {
     this.text = text;
     this.key = key;
   }
 
-  /// Reads from the start of the member's object to its end.
+  /// Consumes the entry's JSON object. The parser must be at its opening brace.
   PackageRecord read(JsonParser json) {
     for (String field = json.nextName(); field != null; field = json.nextName()) {
       json.nextToken();
@@ -169,7 +169,7 @@ final class MemberReader {
     return Math.max(0, json.getIntValue());
   }
 
-  /// Ours alone: what somebody else may mean by that name is kept, never refused.
+  /// Upstream does not define this field, so an unexpected value is preserved instead of rejected.
   private void sequence(JsonParser json) {
     boolean ours =
         json.currentToken() == JsonToken.VALUE_NUMBER_INT
@@ -190,7 +190,7 @@ final class MemberReader {
     };
   }
 
-  /// The value as it is written, so that numbers and escapes of something newer survive.
+  /// The value's source text, so that a newer release's numbers and escapes are preserved exactly.
   private String raw(JsonParser json) {
     int start = (int) json.currentTokenLocation().getCharOffset();
     json.finishToken();

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Patches of our keys on Nodes. Each tests the node's UID, the packages' records, on which every
-/// decision rests, and the old text of each key that it changes: a heartbeat is no conflict, a
-/// change of these by anybody else is one.
+/// JSON Patches for the operator's annotations and labels on Nodes. Each tests the node's UID, its
+/// package state and the old value of every key that it changes. A concurrent change to any of
+/// those fails the patch, but a heartbeat does not.
 public final class NodePatches {
 
   private static final String ANNOTATIONS = "annotations";
@@ -29,21 +29,20 @@ public final class NodePatches {
 
   private NodePatches() {}
 
-  /// The patch of a node that has annotations, as every node has that a kubelet registered. Empty
-  /// when the node already is as wanted.
+  /// The patch for a node that has annotations, as any node registered by a kubelet does. It is
+  /// empty if nothing needs to change.
   ///
-  /// A view does not tell whether a node has any annotation. Where it has none, a test below
-  /// `/metadata/annotations` fails on the API server and so the whole patch does, changing nothing;
-  /// the executor then sends [#ofUnannotated].
+  /// A view does not show whether a node has any annotation. If it has none, the tests below
+  /// `/metadata/annotations` fail, and the caller falls back to [#ofUnannotated].
   public static JsonPatch of(PatchNode action) {
     return patch(action, false);
   }
 
-  /// The same for a node without any annotation: tests that, and makes the map. On any other node
-  /// it fails and changes nothing.
+  /// The patch for a node with no annotations: it tests for that and creates the map. On any other
+  /// node it fails.
   ///
-  /// @return empty when the action was decided on an annotation of ours: a node without any is then
-  ///   one from which somebody took it, and what they took away is not written back
+  /// @return empty if the action was based on one of the operator's annotations; someone has
+  ///   removed it since, and it must not be restored
   public static Optional<JsonPatch> ofUnannotated(PatchNode action) {
     return CarriedKeys.of(action.seen().record(action.nodeWright())).annotated()
             || action.seen().marks().unverified().present()
@@ -108,8 +107,9 @@ public final class NodePatches {
     return new JsonPatch(tests);
   }
 
-  /// Whether the patch rests on keys that are not there, so that it names the version of the node:
-  /// the one in the view may be older than the last heartbeat, and the node is read anew first.
+  /// Whether the patch depends on the absence of other keys, and therefore tests the node's
+  /// resourceVersion. The caller should first reread the node, because a heartbeat may have made
+  /// the cached version stale.
   public static boolean restsOnAbsentKeys(PatchNode action) {
     return action.edits().stream()
         .anyMatch(
@@ -117,7 +117,7 @@ public final class NodePatches {
                 edit instanceof NodeEdit.ReleaseCordon || edit instanceof NodeEdit.AllowScaleDown);
   }
 
-  /// What an edit changes beside the keys of the NodeWright.
+  /// Adds the operations for edits outside the NodeWright's own keys, such as cordons and taints.
   private static void schedule(
       NodeEdit edit,
       NodeView seen,
@@ -247,7 +247,7 @@ public final class NodePatches {
     }
   }
 
-  /// The seen record with the changed members; the others stay as they are.
+  /// The observed package state with the edit applied, serialized.
   private static String merged(NodeEdit.PutRecords edit, NodeRecord seen) {
     SortedMap<PackageRef, PackageRecord> entries =
         switch (seen.state()) {

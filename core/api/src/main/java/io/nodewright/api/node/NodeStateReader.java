@@ -10,7 +10,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 
-/// Reads one annotation `nodeState_<nw>`.
+/// Parses a node's `nodeState_<name>` annotation.
 final class NodeStateReader {
 
   private final String text;
@@ -54,7 +54,7 @@ final class NodeStateReader {
     return entries.isEmpty() ? NodeState.EMPTY : new NodeState.Known(entries);
   }
 
-  /// Ends the reading of a malformed record; caught in [#read()].
+  /// Aborts parsing; caught in [#read()].
   static final class Malformed extends RuntimeException {
     private final String problem;
 

@@ -11,21 +11,22 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// The annotation `nodeState_<nw>`.
+/// Encodes and decodes a node's `nodeState_<name>` annotation, which holds each package's stage and
+/// state.
 public final class NodeStates {
 
   static final JsonFactory JSON = new JsonFactory();
 
   private NodeStates() {}
 
-  /// Reads an annotation's text. `null` reads as empty; malformed text gives [NodeState.Unreadable]
-  /// with the first thing that is wrong.
+  /// Parses the annotation. JSON `null` reads as empty, and malformed text gives
+  /// [NodeState.Unreadable] with the first error.
   public static NodeState read(String text) {
     return new NodeStateReader(text).read();
   }
 
-  /// Writes a record so that equal records are equal texts: members by key, fields in upstream's
-  /// order, then our own, then what something newer wrote, no white space.
+  /// Serializes the state canonically, so that equal states give equal text. Entries are sorted by
+  /// key. Each has upstream's fields first, then ours, then any unknown ones, with no whitespace.
   public static String write(NodeState.Known state) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {

@@ -23,14 +23,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads Nodes. One of these serves a whole fleet, from any thread: it keeps one copy of what nodes
-/// carry alike.
+/// Converts Nodes to the engine's view. An instance is thread-safe and should be shared, because it
+/// deduplicates the values that nodes have in common.
 public final class NodeViews {
 
   private static final String NOT_READY = "/NotReady";
   private static final String ERRORING = "/Erroring";
 
-  /// The keys of a NodeWright among annotations; each is told by the text before the name.
+  /// The per-NodeWright annotations, by the key prefix that precedes the NodeWright's name.
   private static final Map<String, NodeEdit.Key> ANNOTATIONS =
       Map.of(
           CarriedKeys.name(NodeEdit.Key.STATE, ""),
@@ -54,7 +54,7 @@ public final class NodeViews {
 
   private final Shared shared = new Shared();
 
-  /// What decisions need of a node. Two nodes that differ in nothing of that give equal views.
+  /// Extracts the fields that the engine needs. Changes to other fields do not affect the view.
   public NodeView of(Node node) {
     ObjectMeta meta = node.getMetadata();
     String name = meta.getName();
@@ -111,7 +111,7 @@ public final class NodeViews {
 
   private SortedMap<String, String> labels(String node, Map<String, String> stored) {
     SortedMap<String, String> labels = new TreeMap<>();
-    // The node's own name is nobody else's label value.
+    // Do not intern the node's own name, which no other node shares.
     stored.forEach(
         (key, value) ->
             labels.put(shared.text(key), value.equals(node) ? node : shared.text(value)));

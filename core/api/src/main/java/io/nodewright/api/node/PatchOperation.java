@@ -5,33 +5,33 @@ import io.nodewright.engine.rollout.Taint;
 /// One operation of a JSON Patch (RFC 6902). Paths are JSON pointers.
 public sealed interface PatchOperation {
 
-  /// The text there must be this one.
+  /// Tests that the value at the path equals this string.
   record Test(String path, String text) implements PatchOperation {}
 
-  /// The switch there must be on.
+  /// Tests that the value at the path is `true`.
   record TestOn(String path) implements PatchOperation {}
 
-  /// Nothing may be there. Holds on the API server when the parent exists and the member does not.
+  /// Tests that the path has no value. On the API server, this passes only if the parent exists.
   record TestAbsent(String path) implements PatchOperation {}
 
-  /// Puts an empty object there; only after [TestAbsent], since it would replace what is there.
+  /// Adds an empty object. It would replace an existing one, so it must follow [TestAbsent].
   record AddMap(String path) implements PatchOperation {}
 
-  /// Adds a member that is not there.
+  /// Adds a string field.
   record Add(String path, String text) implements PatchOperation {}
 
-  /// Replaces the text of a member that is there.
+  /// Replaces the value of an existing string field.
   record Replace(String path, String text) implements PatchOperation {}
 
-  /// Puts a switch there that is on, whether it is there or not.
+  /// Sets a field to `true`, whether or not it exists.
   record SwitchOn(String path) implements PatchOperation {}
 
-  /// Appends a taint to the list there, or makes the list with it; a list that is not there is made
-  /// only after [TestAbsent], since it would replace what is there.
+  /// Appends a taint to the list at the path, or creates the list. Creating it would replace an
+  /// existing list, so that must follow [TestAbsent].
   ///
-  /// @param append whether the list is there
+  /// @param append whether the list exists
   record AddTaint(String path, Taint taint, boolean append) implements PatchOperation {}
 
-  /// Removes a member that is there.
+  /// Removes an existing field or list element.
   record Remove(String path) implements PatchOperation {}
 }

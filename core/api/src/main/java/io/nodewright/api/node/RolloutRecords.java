@@ -14,14 +14,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The annotation `rollout_<nw>`.
+/// Encodes and decodes a node's `rollout_<name>` annotation, which holds its rollout order, batch
+/// and drain progress.
 public final class RolloutRecords {
 
   private static final JsonMapper JSON = new JsonMapper();
 
   private RolloutRecords() {}
 
-  /// Reads the annotation. What cannot be read counts as absent, and is written again when needed.
+  /// Parses the annotation. Malformed parts count as absent, and are rewritten when needed.
   public static RolloutRecord read(String text) {
     JsonNode json;
     try {
@@ -64,7 +65,7 @@ public final class RolloutRecords {
     return Times.parse(json.stringValue("")).orElse(Instant.EPOCH);
   }
 
-  /// Writes the annotation, without the members that have their default.
+  /// Serializes the annotation, omitting fields that have their default value.
   public static String write(RolloutRecord record) {
     ObjectNode json = JSON.createObjectNode();
     record

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /// The annotations that keep the cluster-autoscaler and Karpenter from removing a node.
 public final class ScaleDownGuards {
-  /// Their keys; the value of each is `true`.
+  /// The annotation keys. Each is set to `true`.
   public static final List<String> KEYS =
       List.of(
           "cluster-autoscaler.kubernetes.io/scale-down-disabled", "karpenter.sh/do-not-disrupt");

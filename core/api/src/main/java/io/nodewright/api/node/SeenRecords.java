@@ -6,15 +6,15 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 
-/// Whether a node still records what was decided on.
+/// Checks whether a node's package state has changed since a decision was made.
 public final class SeenRecords {
 
   private SeenRecords() {}
 
-  /// Whether the NodeWright's record on the node has the text that it had when it was seen.
+  /// Whether the NodeWright's `nodeState` annotation is unchanged.
   ///
-  /// @param now the node as it is
-  /// @param seen the node as it was decided on
+  /// @param now the current node
+  /// @param seen the view that the decision was based on
   public static boolean same(Node now, NodeView seen, String nodeWright) {
     String text =
         NullDefaults.map(now.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));

@@ -7,9 +7,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// One copy of what many nodes carry alike: label keys, status words, whole records. Ten thousand
-/// nodes of a fleet are mostly equal, and a text that was read before is not read again. Forgetting
-/// is harmless, so a full store is emptied.
+/// Interns the strings, timestamps and parsed states that many nodes have in common, which saves
+/// memory and parsing in a large cluster. A full table is simply cleared.
 final class Shared {
 
   private static final int MOST_TEXTS = 16_384;
@@ -20,7 +19,6 @@ final class Shared {
   private final Map<String, Instant> times = new ConcurrentHashMap<>();
   private final Map<String, Parsed<NodeState>> states = new ConcurrentHashMap<>();
 
-  /// The one copy of that text.
   String text(String text) {
     if (texts.size() >= MOST_TEXTS) {
       texts.clear();
@@ -29,7 +27,7 @@ final class Shared {
     return first == null ? text : first;
   }
 
-  /// The time that the text holds; the epoch when it holds none.
+  /// Parses a timestamp; the epoch if it is malformed.
   Instant time(String text) {
     Instant known = times.get(text);
     if (known != null) {
@@ -43,7 +41,7 @@ final class Shared {
     return read;
   }
 
-  /// The record that the text holds.
+  /// Parses a `nodeState` annotation, reusing the result for identical text.
   Parsed<NodeState> state(String text) {
     Parsed<NodeState> known = states.get(text);
     if (known != null) {

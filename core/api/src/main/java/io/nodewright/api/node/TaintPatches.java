@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Patches of a node's runtime-required taint. They are made for the list as it was seen and touch
-/// no other taint: one that was added meanwhile stays, and where ours moved in the list a test
-/// fails and nothing changes.
+/// JSON Patches that add or remove a node's runtime-required taint. They leave other taints alone,
+/// including any added concurrently. If the taint's index has changed, a test fails and nothing is
+/// modified.
 public final class TaintPatches {
 
   private static final String TAINTS = JsonPatch.pointer("spec", "taints");
@@ -21,12 +21,13 @@ public final class TaintPatches {
 
   private TaintPatches() {}
 
-  /// Puts the taint and its mark on a node that has annotations.
+  /// Adds the taint, and the annotations that record it, to a node that has annotations.
   public static JsonPatch of(TaintNode action) {
     return patch(action, false);
   }
 
-  /// The same for a node without any annotation; empty when the node was seen with one of ours.
+  /// Like [#of], for a node with no annotations. Empty if the observed node had any of the
+  /// operator's annotations.
   public static Optional<JsonPatch> ofUnannotated(TaintNode action) {
     return action.seen().untouched() ? Optional.of(patch(action, true)) : Optional.empty();
   }
@@ -55,8 +56,8 @@ public final class TaintPatches {
     return new JsonPatch(all);
   }
 
-  /// Takes taints off, each tested at the place where it was seen; the last first, so that no place
-  /// moves before its turn.
+  /// Removes taints by index, testing each first. Iterates backwards, so that a removal does not
+  /// shift the remaining indexes.
   static void remove(
       List<Taint> gone, NodeView seen, List<PatchOperation> tests, List<PatchOperation> changes) {
     if (seen.marks().ownTaint()) {

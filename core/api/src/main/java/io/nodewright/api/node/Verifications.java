@@ -16,7 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The annotation `unverified`.
+/// Encodes and decodes a node's `unverified` annotation, which lists the health checks that it has
+/// yet to pass.
 final class Verifications {
   private static final JsonMapper JSON = new JsonMapper();
 

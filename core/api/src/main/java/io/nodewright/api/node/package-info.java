@@ -1,6 +1,5 @@
-/// What is written on Nodes: reading it into the engine's [NodeView], tolerantly, and writing it as
-/// patches that name what they were decided on, exactly. A record that cannot be understood is a
-/// fact about that node, never an exception.
+/// Converts Nodes to the engine's [NodeView], and builds patches that are conditional on the values
+/// a decision was based on. A malformed annotation is reported in the view, never thrown.
 @NullMarked
 package io.nodewright.api.node;
 

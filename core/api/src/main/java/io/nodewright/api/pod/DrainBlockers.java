@@ -12,14 +12,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The annotation `drainBlocked_<nw>` of a node.
+/// Encodes and decodes a node's `drainBlocked_<name>` annotation, which lists the pods that block
+/// its drain.
 public final class DrainBlockers {
 
   private static final JsonMapper JSON = new JsonMapper();
 
   private DrainBlockers() {}
 
-  /// The text that is stored: compact, sorted by namespace and name.
+  /// Serializes the blockers as compact JSON, sorted by namespace and name.
   public static String write(Collection<DrainBlocker> blockers) {
     ArrayNode array = JSON.createArrayNode();
     blockers.stream()
@@ -35,8 +36,8 @@ public final class DrainBlockers {
     return JSON.writeValueAsString(array);
   }
 
-  /// Reads a stored text. One that cannot be read has no blockers: it is replaced by the next pass
-  /// that finds some, and removed when there are none.
+  /// Parses the annotation. A malformed value reads as no blockers; a later reconcile replaces or
+  /// removes it.
   public static List<DrainBlocker> read(String text) {
     try {
       List<DrainBlocker> blockers = new ArrayList<>();

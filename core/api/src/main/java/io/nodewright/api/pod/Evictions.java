@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Evictions and deletions of pods, each of exactly the pod that was decided on, and what a refused
-/// eviction says.
+/// Builds eviction and deletion requests, each with a UID precondition, and interprets denied
+/// evictions.
 public final class Evictions {
 
   private static final int TOO_MANY_REQUESTS = 429;
@@ -23,9 +23,9 @@ public final class Evictions {
 
   private Evictions() {}
 
-  /// The body of an eviction.
+  /// The body of an eviction request.
   ///
-  /// @param grace of the pod; negative for the pod's own
+  /// @param grace the termination grace period; negative to use the pod's own
   public static Eviction eviction(PodRef pod, Duration grace) {
     return new EvictionBuilder()
         .withNewMetadata()
@@ -36,16 +36,17 @@ public final class Evictions {
         .build();
   }
 
-  /// The body of an eviction that only asks the pod's budget and changes nothing.
+  /// The body of a dry-run eviction, which only checks the pod's PodDisruptionBudgets.
   public static Eviction dryRun(PodRef pod) {
     Eviction eviction = eviction(pod, Duration.ofSeconds(-1));
     eviction.getDeleteOptions().setDryRun(List.of("All"));
     return eviction;
   }
 
-  /// The body of a deletion.
+  /// The body of a delete request.
   ///
-  /// @param grace of the pod, rounded up to whole seconds; negative for the pod's own
+  /// @param grace the termination grace period, rounded up to whole seconds; negative to use the
+  ///   pod's own
   public static DeleteOptions deletion(PodRef pod, Duration grace) {
     DeleteOptionsBuilder options =
         new DeleteOptionsBuilder()
@@ -60,7 +61,8 @@ public final class Evictions {
     return options.build();
   }
 
-  /// The text of the budgets that refused; empty when the answer is no budget's.
+  /// The messages of the PodDisruptionBudgets that denied an eviction; empty if it failed for
+  /// another reason.
   public static Optional<String> refusedByBudget(int code, @Nullable Status answer) {
     if (code != TOO_MANY_REQUESTS || answer == null || answer.getDetails() == null) {
       return Optional.empty();

@@ -23,13 +23,14 @@ import java.util.TreeMap;
 
 /// Reads the pods of the operator's own Deployment.
 public final class OperatorPodViews {
-  /// Stands in for a term with `Gt` or `Lt`, so that the pod is not evicted on a guess.
+  /// Replaces an affinity term that uses `Gt` or `Lt`. It matches no node, so the pod is not
+  /// evicted on a guess.
   private static final LabelSelector NO_NODE =
       new LabelSelector(new TreeMap<>(), List.of(new Requirement("", Operator.IN, List.of())));
 
   private OperatorPodViews() {}
 
-  /// The pods that run, or are about to.
+  /// The pods that are neither finished nor terminating.
   public static List<OperatorFallback.Replica> replicas(List<Pod> pods) {
     return pods.stream()
         .filter(pod -> !pod.isMarkedForDeletion() && !PodViews.finished(pod.getStatus()))

@@ -17,19 +17,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Reads pods as the barrier and the drain look at them.
+/// Converts pods to the view that drains and `podNonInterruptLabels` checks use.
 public final class PodViews {
 
   private static final String MIRROR = "kubernetes.io/config.mirror";
 
   private final String namespace;
 
-  /// @param namespace the operator's: package pods are told by it
+  /// @param namespace the operator's namespace, used to recognize package pods and its own pods
   public PodViews(String namespace) {
     this.namespace = namespace;
   }
 
-  /// What decisions need of a pod; empty while it is on no node.
+  /// Extracts the fields that the engine needs; empty if the pod is not scheduled.
   public Optional<PodView> of(Pod pod) {
     PodSpec spec = pod.getSpec();
     if (spec == null || NullDefaults.text(spec.getNodeName()).isEmpty()) {

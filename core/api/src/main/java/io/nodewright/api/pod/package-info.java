@@ -1,4 +1,5 @@
-/// Pods on nodes that are emptied, their evictions, and what is recorded of those that stay.
+/// Pods on draining nodes: their views, eviction requests, and the annotation that lists those
+/// blocking a drain.
 @NullMarked
 package io.nodewright.api.pod;
 

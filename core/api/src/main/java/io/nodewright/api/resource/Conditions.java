@@ -6,13 +6,12 @@ import io.nodewright.api.value.Times;
 import io.nodewright.engine.status.Condition;
 import java.time.Instant;
 
-/// Conditions of a NodeWright. A deprecated twin carries the group's prefix; `Transition` exists
-/// only as one.
+/// Converts between stored conditions and the engine's. A type with the API group's prefix is a
+/// deprecated alias of the plain type; `Transition` exists only in that form.
 public final class Conditions {
 
   private Conditions() {}
 
-  /// Decodes a stored condition.
   public static Condition read(io.fabric8.kubernetes.api.model.Condition stored) {
     String type = NullDefaults.text(stored.getType());
     boolean prefixed = type.startsWith(Keys.PREFIX);
@@ -27,7 +26,6 @@ public final class Conditions {
         Times.parse(stored.getLastTransitionTime()).orElse(Instant.EPOCH));
   }
 
-  /// Encodes a condition for storage.
   public static io.fabric8.kubernetes.api.model.Condition write(Condition condition) {
     io.fabric8.kubernetes.api.model.Condition stored =
         new io.fabric8.kubernetes.api.model.Condition();

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Patches of NodeWrights, each of exactly the version that was decided on. Metadata is merged, so
-/// that the spec stays as its author wrote it.
+/// Patches for NodeWrights, each conditional on the observed resourceVersion. They touch only
+/// metadata or status, so the spec stays as its author wrote it.
 public final class NodeWrightPatches {
 
   private NodeWrightPatches() {}
 
-  /// A merge patch that adds our finalizer to those that are stored; empty when it is among them.
+  /// A merge patch that adds the operator's finalizer; empty if `stored` already contains it.
   public static Optional<String> addFinalizer(NodeWrightView seen, List<String> stored) {
     if (stored.contains(Keys.FINALIZER)) {
       return Optional.empty();
@@ -28,7 +28,7 @@ public final class NodeWrightPatches {
     return Optional.of(metadata(seen, Map.of("finalizers", finalizers)));
   }
 
-  /// A merge patch that takes our finalizer from those that are stored; empty when it is not there.
+  /// A merge patch that removes the operator's finalizer; empty if `stored` does not contain it.
   public static Optional<String> removeFinalizer(NodeWrightView seen, List<String> stored) {
     List<String> finalizers = new ArrayList<>(stored);
     return finalizers.remove(Keys.FINALIZER)
@@ -36,14 +36,14 @@ public final class NodeWrightPatches {
         : Optional.empty();
   }
 
-  /// A merge patch that stamps the operator's version.
+  /// A merge patch that sets [Keys#OPERATOR_VERSION].
   public static String stampVersion(Action.StampVersion action) {
     return metadata(
         action.seen(), Map.of("annotations", Map.of(Keys.OPERATOR_VERSION, action.version())));
   }
 
-  /// A JSON Patch of the status subresource: the whole status in one value, for members that are to
-  /// go could not be told from absent ones.
+  /// A JSON Patch that replaces the whole status. A merge patch would not remove the fields that
+  /// the new status omits.
   public static String status(NodeWrightView seen, PublishedStatus status) {
     return Patches.replacing(seen.uid(), seen.resourceVersion(), "/status", Statuses.write(status));
   }

@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads NodeWrights.
+/// Converts NodeWrights to the engine's view.
 public final class NodeWrightViews {
 
-  /// Grace of a drain when the pod's own holds.
+  /// Negative means that each pod's own termination grace period applies.
   private static final Duration OWN_GRACE = Duration.ofSeconds(-1);
 
   private static final int PRIORITY = 200;
@@ -35,20 +35,20 @@ public final class NodeWrightViews {
 
   private NodeWrightViews() {}
 
-  /// The NodeWright with its semantic defaults. What cannot be decoded is a problem of the view,
-  /// and its place is taken by the default.
+  /// Builds the view, with defaults applied. A field that cannot be decoded takes its default, and
+  /// is listed in the view's `specProblems`.
   public static NodeWrightView of(NodeWright stored) {
     SpecProblems problems = new SpecProblems();
     NodeWrightSpec spec = stored.getSpec();
     return of(stored, read(spec == null ? NOTHING_WANTED : spec, problems), problems.found());
   }
 
-  /// The same for who keeps objects and has read another version of this one: a spec that both
-  /// share is not read again.
+  /// Builds the view, reusing the parsed spec of another version of the object if both share the
+  /// same spec instance.
   ///
-  /// @param other that version
-  /// @param seen how it was read
-  @SuppressWarnings("ReferenceEquality") // to compare specs costs as much as to read them
+  /// @param other the other version
+  /// @param seen its view
+  @SuppressWarnings("ReferenceEquality") // comparing specs would cost as much as parsing
   public static NodeWrightView of(NodeWright stored, NodeWright other, NodeWrightView seen) {
     return stored.getSpec() == other.getSpec()
         ? of(stored, seen.spec(), seen.specProblems())
@@ -116,7 +116,7 @@ public final class NodeWrightViews {
     }
   }
 
-  /// The object's presence is the override; its member is true by default.
+  /// Any `deploymentPolicyOptions` overrides the policy, because its field defaults to true.
   private static ResetOnCompletion reset(@Nullable DeploymentPolicyOptions stored) {
     if (stored == null) {
       return ResetOnCompletion.BY_POLICY;

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads `spec.packages`.
+/// Parses a NodeWright's `spec.packages`.
 final class PackageSpecs {
 
   private final SpecProblems problems;
@@ -28,7 +28,8 @@ final class PackageSpecs {
     this.problems = problems;
   }
 
-  /// The packages by name; one without a usable identity is left out, and is a problem.
+  /// The packages by name. One without a valid name and version is omitted and reported as a
+  /// problem.
   SortedMap<String, PackageSpec> read(Map<String, PackageDefinition> stored) {
     SortedMap<String, PackageSpec> packages = new TreeMap<>();
     new TreeMap<>(stored)
@@ -136,7 +137,7 @@ final class PackageSpecs {
         cpuRequest.get(), cpuLimit.get(), memoryRequest.get(), memoryLimit.get());
   }
 
-  /// A quantity; zero counts as not set.
+  /// Parses a quantity. Zero counts as unset.
   private Optional<Amount> amount(String path, @Nullable String text) {
     if (text == null) {
       return Optional.empty();

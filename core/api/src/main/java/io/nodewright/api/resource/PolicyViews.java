@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Reads DeploymentPolicies. A policy that admission did not see may say nothing usable; it is then
-/// read as the most careful one: one node at a time.
+/// Converts DeploymentPolicies to the engine's view. An invalid budget or strategy, which can exist
+/// if admission was bypassed, falls back to one node at a time.
 public final class PolicyViews {
 
   private static final Budget ONE_NODE = new Budget.Count(1);
@@ -31,8 +31,8 @@ public final class PolicyViews {
 
   private PolicyViews() {}
 
-  /// The policy with the defaults of its parameters. A compartment whose selector cannot be read is
-  /// left out, so that its nodes fall to the default one.
+  /// Builds the view, with defaults applied. A compartment with an invalid selector is omitted, so
+  /// its nodes fall into the default compartment.
   public static PolicyView of(DeploymentPolicy stored) {
     DeploymentPolicySpec spec = stored.getSpec();
     DefaultCompartment defaults = spec == null ? null : spec.defaults();

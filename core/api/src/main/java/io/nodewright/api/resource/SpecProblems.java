@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Collects what of a spec cannot be decoded, each with the path of its field.
+/// Collects the errors found while decoding a spec, each with its field path.
 final class SpecProblems {
 
   private final List<String> found = new ArrayList<>();
@@ -22,7 +22,7 @@ final class SpecProblems {
     found.add(path + ": " + problem);
   }
 
-  /// A duration that may not be negative; empty when it is absent or unusable.
+  /// Parses a non-negative duration; empty if it is absent or invalid.
   Optional<Duration> duration(String path, @Nullable String text) {
     if (text == null) {
       return Optional.empty();

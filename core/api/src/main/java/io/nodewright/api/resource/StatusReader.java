@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a stored status.
+/// Converts a NodeWright's stored status to the engine's form.
 final class StatusReader {
 
   private final NodeWrightStatus stored;
@@ -49,7 +49,7 @@ final class StatusReader {
             : waits.stream().flatMap(each -> summary(each).stream()).toList());
   }
 
-  /// Empty for a reason that only a newer version knows.
+  /// Empty if the wait has no valid start time, or a reason that only a newer release knows.
   private static Optional<WaitSummary> summary(WaitStatus stored) {
     Optional<Since> since = Times.parse(stored.since()).map(Since.At::new);
     return Verdict.Reason.of(NullDefaults.text(stored.reason()))

@@ -22,28 +22,28 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The status of a NodeWright, both ways. It is written as a whole.
+/// Converts a NodeWright's status between its stored form and the engine's.
 public final class Statuses {
 
   private static final JsonMapper JSON = new JsonMapper();
 
-  /// What the CRD's defaults make of an absent status.
+  /// The status that CRD defaulting produces when none was written.
   private static final NodeWrightStatus DEFAULTED =
       new NodeWrightStatus(
           null, 0L, null, null, 0, "0/0", "", null, null, null, null, null, null, null);
 
   private Statuses() {}
 
-  /// Reads a stored status; an absent one is [PublishedStatus#NONE]. What an entry holds that we do
-  /// not know is left out; memory that can be read is never dropped.
+  /// Decodes a stored status; an absent one is [PublishedStatus#NONE]. Entries with unrecognized
+  /// values are skipped, and all others are kept.
   public static PublishedStatus read(@Nullable NodeWrightStatus stored) {
     return stored == null || stored.equals(DEFAULTED)
         ? PublishedStatus.NONE
         : new StatusReader(stored).read();
   }
 
-  /// The status as it is stored: nothing that is empty, zero values only where the schema asks for
-  /// them.
+  /// Encodes a status for storage. Empty collections and zero values are omitted, unless the schema
+  /// requires or defaults them.
   public static NodeWrightStatus write(PublishedStatus status) {
     return new NodeWrightStatus(
         status.status().word(),
@@ -65,15 +65,15 @@ public final class Statuses {
         status.waits().isEmpty() ? null : status.waits().stream().map(Statuses::write).toList());
   }
 
-  /// Whether two statuses are stored alike: in memory, times have fractions of seconds that the API
-  /// does not keep.
+  /// Whether two statuses are equal once stored. In-memory timestamps have fractional seconds,
+  /// which storage drops.
   public static boolean storedAlike(PublishedStatus one, PublishedStatus other) {
     // During a rollout the counts usually differ, which saves converting two large statuses.
     return one.completeNodes().equals(other.completeNodes())
         && (one.equals(other) || write(one).equals(write(other)));
   }
 
-  /// The status as one JSON text, in a fixed order; equal statuses are equal texts.
+  /// The status as JSON in a fixed order, so that equal statuses give equal text.
   public static String json(PublishedStatus status) {
     return JSON.writeValueAsString(write(status));
   }

@@ -1,6 +1,6 @@
-/// NodeWrights and DeploymentPolicies as the engine sees them: the semantic defaults, and what
-/// could not be decoded as problems for people. The status goes both ways; its memory is read back
-/// exactly.
+/// Converts NodeWrights and DeploymentPolicies to the engine's views, applying defaults and
+/// reporting fields that cannot be decoded. The status converts in both directions, so the rollout
+/// state stored in it is read back exactly.
 @NullMarked
 package io.nodewright.api.resource;
 

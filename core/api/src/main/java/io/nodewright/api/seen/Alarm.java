@@ -1,5 +1,7 @@
 package io.nodewright.api.seen;
 
+/// The former name of [Enqueuer].
+///
 /// @deprecated use [Enqueuer]
 @Deprecated
 public interface Alarm {

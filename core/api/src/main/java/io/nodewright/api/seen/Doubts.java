@@ -4,6 +4,8 @@ import io.nodewright.api.job.OwnedAttempt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.snapshot.NodeWrightView;
 
+/// The former name of [LiveReadRequests].
+///
 /// @deprecated use [LiveReadRequests]
 @Deprecated
 public interface Doubts extends LiveReadRequests {

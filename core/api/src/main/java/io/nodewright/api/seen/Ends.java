@@ -1,5 +1,7 @@
 package io.nodewright.api.seen;
 
+/// The former name of [Tombstones].
+///
 /// @deprecated use [Tombstones]
 @Deprecated
 public final class Ends extends Tombstones {

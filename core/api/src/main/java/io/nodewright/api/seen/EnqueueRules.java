@@ -7,32 +7,32 @@ import io.nodewright.engine.snapshot.ConfigMapView;
 import java.util.Optional;
 import java.util.Set;
 
-/// Which change wakes whose pass. When in doubt, all: a pass too many costs little, a pass too few
-/// would wait for the next look.
+/// Decides which NodeWrights to reconcile after a change. When in doubt it enqueues all of them: an
+/// extra reconcile is cheap, but a missed one waits for the next resync.
 public class EnqueueRules {
 
-  /// What a container waits for while all goes well.
+  /// The waiting reasons of a container that is starting normally.
   private static final Set<String> STARTING = Set.of("PodInitializing", "ContainerCreating");
 
   private final Enqueuer queue;
   private final JobsByNode jobs;
 
-  /// @param alarm whom to wake
-  /// @param jobs tells whose Job a Pod belongs to
+  /// @param jobs finds the Job that a Pod belongs to
   public EnqueueRules(Enqueuer queue, JobsByNode jobs) {
     this.queue = queue;
     this.jobs = jobs;
   }
 
-  /// Nodes, policies and NodeWrights concern all: order and batches look at the others too.
+  /// Handles a change to a Node, policy or NodeWright. It enqueues all NodeWrights, because their
+  /// ordering and batches depend on each other.
   public void anything(Origin origin) {
     if (origin == Origin.WATCHED) {
       queue.enqueueAll();
     }
   }
 
-  /// A Job concerns its NodeWright; one that finishes, or vanishes at work, lets others begin on
-  /// its node.
+  /// Enqueues the Job's NodeWright. If the Job finished, or was deleted before its result was
+  /// recorded, enqueues all, because others may now start on its node.
   public void job(ViewChange<JobFacts> change, Origin origin) {
     if (origin == Origin.ANSWERED) {
       return;
@@ -43,12 +43,12 @@ public class EnqueueRules {
         if (before.unfinished()) {
           job(now);
         } else {
-          queue.enqueue(now.key().nodeWright()); // only its mark or its deletion
+          queue.enqueue(now.key().nodeWright()); // only marked as recorded, or being deleted
         }
       }
       case ViewChange.Gone<JobFacts>(JobFacts before) -> {
         if (before.processed()) {
-          queue.enqueue(before.key().nodeWright()); // its name is free again
+          queue.enqueue(before.key().nodeWright()); // the Job's name can be reused
         } else {
           queue.enqueueAll();
         }
@@ -56,7 +56,8 @@ public class EnqueueRules {
     }
   }
 
-  /// A Pod that goes well says nothing that its Job will not say: only trouble wakes.
+  /// Enqueues a reconcile when a Job's Pod has a problem or is deleted. Normal progress shows on
+  /// the Job itself.
   public void attempt(ViewChange<OwnedAttempt> change, Origin origin) {
     if (origin == Origin.ANSWERED) {
       return;
@@ -65,7 +66,7 @@ public class EnqueueRules {
       case ViewChange.Appeared<OwnedAttempt>(OwnedAttempt now) -> attempt(now);
       case ViewChange.Changed<OwnedAttempt>(OwnedAttempt before, OwnedAttempt now) -> {
         if (before.alive() && !now.alive() && jobs.ofUid(now.jobUid()).isEmpty()) {
-          queue.enqueueAll(); // its Job was taken away: nothing else tells that it has ended
+          queue.enqueueAll(); // its Job is gone, so no Job event will report that it ended
         } else {
           attempt(now);
         }
@@ -74,7 +75,7 @@ public class EnqueueRules {
     }
   }
 
-  /// A ConfigMap concerns its NodeWright.
+  /// Enqueues the ConfigMap's NodeWright.
   public void configMap(ViewChange<ConfigMapView> change, Origin origin) {
     if (origin == Origin.WATCHED) {
       queue.enqueue(

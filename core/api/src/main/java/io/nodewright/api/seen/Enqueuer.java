@@ -1,11 +1,9 @@
 package io.nodewright.api.seen;
 
-/// Wakes passes. A call carries no meaning: it is an alarm clock.
+/// Requests reconciles. A request does not say what changed.
 public interface Enqueuer {
 
-  /// A pass for that NodeWright is due.
   void enqueue(String nodeWright);
 
-  /// A pass for every NodeWright is due.
   void enqueueAll();
 }

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Our Jobs by the node they run on, each with its Pods; kept up to date by changes, so that a pass
-/// over a large fleet builds anew only the nodes where something changed. A Pod that is still there
-/// after its Job was taken away stands for that Job: what it does on its node goes on.
+/// An index of the operator's Jobs and their Pods by node. It is updated incrementally, so a
+/// reconcile rebuilds only the nodes that changed. A live Pod whose Job was deleted counts as that
+/// Job, because it may still be changing the node.
 public final class JobsByNode {
 
   private static final Comparator<Attempt> OLDEST_FIRST =
@@ -32,8 +32,8 @@ public final class JobsByNode {
   private final Set<String> stale = new HashSet<>();
   private SortedMap<String, List<JobFacts>> current = Collections.emptySortedMap();
 
-  /// The Jobs by node name, each list by Job name and then the lost ones; the same map until
-  /// something changes.
+  /// The Jobs by node name. Each list is sorted by Job name, followed by the stand-ins for deleted
+  /// Jobs. Returns the same instance until something changes.
   public synchronized SortedMap<String, List<JobFacts>> current() {
     if (!stale.isEmpty()) {
       stale.forEach(this::rebuild);
@@ -43,12 +43,11 @@ public final class JobsByNode {
     return current;
   }
 
-  /// The Job of that UID, without its Pods.
+  /// The Job with this UID, without its Pods.
   public synchronized Optional<JobFacts> ofUid(String uid) {
     return Optional.ofNullable(jobsByUid.get(uid));
   }
 
-  /// Takes in how a Job changed.
   public synchronized void jobChanged(ViewChange<JobFacts> change) {
     switch (change) {
       case ViewChange.Appeared<JobFacts>(JobFacts now) -> add(now);
@@ -60,7 +59,7 @@ public final class JobsByNode {
     }
   }
 
-  /// Takes in how a Pod of ours changed.
+  /// Applies a change to one of the Jobs' Pods.
   public synchronized void attemptChanged(ViewChange<OwnedAttempt> change) {
     switch (change) {
       case ViewChange.Appeared<OwnedAttempt>(OwnedAttempt now) -> add(now);

@@ -7,19 +7,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// What a Job leaves that is taken away while it is at work. Its Pods hold its stage from then on,
-/// but only those that are seen: the watch of Pods may be behind that of Jobs, or broken.
+/// Finds the Pods that a Job left behind when it was deleted while running. They keep its stage
+/// from restarting, but only once they are cached, and the Pod watch may lag behind the Job watch
+/// or be broken.
 public final class LeftPods {
 
-  /// By this label a Job's Pods are found, also those that were left without an owner.
+  /// The label that identifies a Job's Pods, including orphaned ones.
   public static final String JOB_UID = "batch.kubernetes.io/controller-uid";
 
   private LeftPods() {}
 
-  /// A Pod that may be at work and is not seen yet: until it is, the Job must not count as gone.
+  /// The name of a Pod that may be running but is not cached yet. Until it is, the Job must not be
+  /// treated as deleted.
   ///
-  /// @param left the Pods of the Job, listed after the API server said that it is gone
-  /// @param seen whether the cache knows a Pod of that name
+  /// @param left the Job's Pods, listed after the API server confirmed its deletion
+  /// @param seen whether the cache has a Pod of that name
   public static Optional<String> unseen(List<Pod> left, Predicate<String> seen) {
     return left.stream()
         .flatMap(pod -> AttemptViews.of(pod).stream())

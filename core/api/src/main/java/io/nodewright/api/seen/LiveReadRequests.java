@@ -4,33 +4,36 @@ import io.nodewright.api.job.OwnedAttempt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.snapshot.NodeWrightView;
 
-/// Told of objects that are not shown any more though they cannot just have gone: one list that
-/// came back empty is no end. Each asks the API server, later, and tells the cache what it found;
-/// until then the object counts as there.
+/// Requests live reads of objects that disappeared from a watch or list unexpectedly, since one
+/// list may be wrong. The implementation checks with the API server later and updates the cache.
+/// Until then, the object is treated as existing.
 public interface LiveReadRequests {
 
-  /// Order, barriers and the gates of nodes rest on which NodeWrights there are, also on one that
-  /// is being deleted: it may go once our finalizer has.
+  /// Whether a NodeWright's disappearance needs no live read: only once the operator's finalizer is
+  /// gone. Ordering and the runtime-required taint depend on which NodeWrights exist, including
+  /// those being deleted.
   static boolean mayVanish(NodeWrightView seen) {
     return !seen.finalizer();
   }
 
-  /// The next stage of a package begins when the Job of the one before is gone.
+  /// Whether a Job's disappearance needs no live read: only if it had finished, because the
+  /// package's next stage starts once the Job is gone.
   static boolean mayVanish(JobFacts seen) {
     return !seen.unfinished();
   }
 
-  /// Where a Job was taken away, nothing begins before its Pod is gone.
+  /// Whether a Pod's disappearance needs no live read: only if it had finished, because a deleted
+  /// Job's Pod blocks new work until it is gone.
   static boolean mayVanish(OwnedAttempt seen) {
     return !seen.alive();
   }
 
-  /// That NodeWright is not shown.
+  /// Requests a live read of a NodeWright that disappeared.
   void nodeWright(NodeWrightView lost);
 
-  /// That Job is not shown.
+  /// Requests a live read of a Job that disappeared.
   void job(JobFacts lost);
 
-  /// That Pod is not shown.
+  /// Requests a live read of a Pod that disappeared.
   void attempt(OwnedAttempt lost);
 }

@@ -4,6 +4,7 @@ package io.nodewright.api.seen;
 public enum Origin {
   /// From a watch or a list.
   WATCHED,
-  /// From the answer to a request of its own, whose sender wakes whom it concerns.
+  /// From the response to one of this process's own requests. The sender enqueues any reconciles
+  /// itself.
   ANSWERED
 }

@@ -3,15 +3,14 @@ package io.nodewright.api.seen;
 import io.nodewright.engine.drain.PodView;
 import java.util.List;
 
-/// One watch of pods.
+/// A running watch on a set of pods.
 public interface PodWatch {
 
-  /// Whether all pods that there are have been listed: before, an empty answer means nothing.
+  /// Whether the initial list has completed. Until then, [#pods] may be incomplete.
   boolean known();
 
-  /// The pods that are known.
   List<PodView> pods();
 
-  /// Ends it.
+  /// Stops the watch.
   void close();
 }

@@ -2,16 +2,16 @@ package io.nodewright.api.seen;
 
 import io.nodewright.engine.rollout.LabelSelector;
 
-/// Starts watches of pods, in every namespace.
+/// Starts pod watches across all namespaces.
 public interface PodWatches {
 
-  /// The pods of a node.
+  /// Watches the pods on a node.
   ///
-  /// @param news told when anything changed that decisions are made of
+  /// @param news called when a field that the engine uses changes
   PodWatch ofNode(String node, Runnable news);
 
-  /// The pods that a selector matches.
+  /// Watches the pods that match a selector.
   ///
-  /// @param news told when anything changed that decisions are made of
+  /// @param news called when a field that the engine uses changes
   PodWatch ofSelector(LabelSelector selector, Runnable news);
 }

@@ -29,7 +29,7 @@ final class RecreatedPods {
   /// @param round how many rounds of evictions preceded the pod
   private record Arrival(String controller, int round) {}
 
-  /// Takes the pods that a decision is about to see.
+  /// Records the node's current pods, before a decision uses them.
   void observe(List<PodView> pods) {
     arrivals.keySet().retainAll(pods.stream().map(PodView::ref).collect(Collectors.toSet()));
     for (PodView pod : pods) {
@@ -52,7 +52,7 @@ final class RecreatedPods {
     }
   }
 
-  /// Why the pod is not evicted for now; empty unless it is one replacement too many.
+  /// Why the pod's eviction is paused; empty unless its controller has replaced it too many times.
   Optional<Refused> refusal(PodView pod, String nodeWright) {
     Arrival arrival = arrivals.get(pod.ref());
     if (arrival == null

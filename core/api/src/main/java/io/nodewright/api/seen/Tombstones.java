@@ -3,12 +3,11 @@ package io.nodewright.api.seen;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What went lately, as a cache remembers it: a watch that begins anew on an API server that lags
-/// behind tells of it once more, and a NodeWright that came back like that would change nodes. Of
-/// one thread at a time.
+/// Recently deleted objects. Prevents a restarted watch on a lagging API server from restoring
+/// them, which could make a deleted NodeWright change nodes. Not thread-safe.
 public class Tombstones {
 
-  /// Of how many names: those of some minutes.
+  /// Enough for several minutes of deletions.
   private static final int MOST = 1_000;
 
   private final Map<String, End> byName =
@@ -19,15 +18,16 @@ public class Tombstones {
         }
       };
 
-  /// Takes in that an object went.
+  /// Records a deletion.
   ///
-  /// @param version the last one that was known
-  /// @param confirmed whether the API server said so; a list may have left it out wrongly
+  /// @param version the last known resourceVersion
+  /// @param confirmed whether the API server reported the deletion; false if the object was only
+  ///   missing from a list
   public void add(String name, String uid, long version, boolean confirmed) {
     byName.put(name, new End(uid, version, confirmed));
   }
 
-  /// Whether that is an object of before the last end of its name.
+  /// Whether this object predates the last recorded deletion of its name, and should be ignored.
   public boolean supersede(String name, String uid, long version) {
     End end = byName.get(name);
     return end != null && (end.version > version || (end.confirmed && end.uid.equals(uid)));

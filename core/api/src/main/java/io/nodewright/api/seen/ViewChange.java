@@ -1,16 +1,14 @@
 package io.nodewright.api.seen;
 
-/// How a view changed.
-///
-/// @param <V> the view
+/// A change to the cached view of an object.
 public sealed interface ViewChange<V> {
 
-  /// It was not there before.
+  /// The object was added.
   record Appeared<V>(V now) implements ViewChange<V> {}
 
-  /// It says something else than before.
+  /// The object was updated, and its view differs.
   record Changed<V>(V before, V now) implements ViewChange<V> {}
 
-  /// It is not there any more.
+  /// The object was deleted.
   record Gone<V>(V before) implements ViewChange<V> {}
 }

@@ -1,5 +1,7 @@
 package io.nodewright.api.seen;
 
+/// The former name of [EnqueueRules].
+///
 /// @deprecated use [EnqueueRules]
 @Deprecated
 public final class WakeRules extends EnqueueRules {

@@ -23,12 +23,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The pods that decisions ask for: all those of nodes that are being emptied, and the protected
-/// ones of each NodeWright wherever they are. What evictions were answered is kept here too: the
-/// pods that were asked to go, and those that budgets refused.
+/// Watches the pods that the engine needs: all pods on draining nodes, and those that match each
+/// NodeWright's `podNonInterruptLabels`. It also remembers which evictions were accepted or denied.
 public final class WatchedPods implements AutoCloseable {
 
-  /// How long a watch may take to show what an answer told.
+  /// How long a watch may take to show an accepted eviction.
   private static final Duration WATCH_LAG = Duration.ofSeconds(15);
 
   private static final int MAX_ERROR_LENGTH = 300;
@@ -46,9 +45,6 @@ public final class WatchedPods implements AutoCloseable {
 
   private record GuardWatch(LabelSelector selector, PodWatch watch) {}
 
-  /// @param watches starts watches
-  /// @param alarm woken when a watched pod changes
-  /// @param clock of the process
   public WatchedPods(PodWatches watches, Enqueuer alarm, InstantSource clock) {
     this.watches = watches;
     this.alarm = alarm;
@@ -61,9 +57,8 @@ public final class WatchedPods implements AutoCloseable {
     this(watches, new AlarmEnqueuer(alarm), clock);
   }
 
-  /// Watches the pods of these nodes from now on, and no longer those that nobody wants.
-  ///
-  /// @param nodeWright who wants them
+  /// Sets the nodes whose pods a NodeWright needs, and stops the watches that no NodeWright needs
+  /// any more.
   public synchronized void want(String nodeWright, SortedSet<String> nodes) {
     if (nodes.isEmpty()) {
       wanted.remove(nodeWright);
@@ -88,7 +83,7 @@ public final class WatchedPods implements AutoCloseable {
     }
   }
 
-  /// Watches the protected pods of these NodeWrights, each by the selector that it has now.
+  /// Starts, updates and stops watches to match the `podNonInterruptLabels` of these NodeWrights.
   public synchronized void guard(Collection<NodeWrightView> nodeWrights) {
     SortedMap<String, LabelSelector> selectors = new TreeMap<>();
     for (NodeWrightView each : nodeWrights) {
@@ -118,21 +113,21 @@ public final class WatchedPods implements AutoCloseable {
         .removeIf(name -> nodeWrights.stream().noneMatch(each -> each.name().equals(name)));
   }
 
-  /// An eviction or deletion was accepted: until a watch shows it, the pod counts as terminating
-  /// and is not called again, but for a watch that is silent for long.
+  /// Records an accepted eviction or deletion. The pod counts as terminating, and is not evicted
+  /// again, until the watch confirms it or 15 s have passed.
   public synchronized void goes(PodRef pod) {
     askedToGo.put(pod.uid(), clock.instant());
     refused.remove(pod);
     recreated.values().forEach(node -> node.evicted(pod, clock.instant()));
   }
 
-  /// A budget refused.
+  /// Records a denied eviction.
   public synchronized void stays(Refused answer) {
     refused.put(answer.pod(), answer);
     disruptionAllowed.remove(answer.pod().uid());
   }
 
-  /// An eviction or deletion failed for another reason than a budget's refusal.
+  /// Records an eviction or deletion that failed for a reason other than a PodDisruptionBudget.
   public synchronized void failed(PodRef pod, String nodeWright, String error) {
     Refused last = refused.get(pod);
     int attempts =
@@ -144,18 +139,18 @@ public final class WatchedPods implements AutoCloseable {
             pod, nodeWright, message, clock.instant(), BlockReason.EVICTION_FAILED, attempts));
   }
 
-  /// A dry-run eviction succeeded.
+  /// Records a successful dry-run eviction.
   public synchronized void allowed(PodRef pod) {
     refused.remove(pod);
     disruptionAllowed.add(pod.uid());
   }
 
-  /// Compares a node's pods, listed anew, with those that a decision saw. Where it missed one, the
-  /// node is watched anew, and nothing is known of it until that is done.
+  /// Checks a live list of a node's pods against those that a decision used. If the decision missed
+  /// one, the node's watch restarts, and its pods are unknown until it has synced.
   ///
-  /// @param seen UIDs of the pods that the decision saw
-  /// @param listed the pods that are there
-  /// @return whether the decision saw them all
+  /// @param seen UIDs of the pods that the decision used
+  /// @param listed the result of the live list
+  /// @return whether the decision included every listed pod
   public synchronized boolean sawAll(
       String node, SortedSet<String> seen, Collection<PodView> listed) {
     boolean all = listed.stream().allMatch(pod -> seen.contains(pod.ref().uid()));
@@ -167,7 +162,7 @@ public final class WatchedPods implements AutoCloseable {
     return all;
   }
 
-  /// What is known now.
+  /// A snapshot of the synced watches and the recorded eviction results.
   public synchronized PodsSeen seen() {
     Set<String> there = new HashSet<>();
     SortedMap<String, List<PodView>> onNodes = new TreeMap<>();

@@ -1,5 +1,5 @@
-/// What a process keeps of what it has seen, and whom a change wakes: the same for the operator and
-/// for the simulator's model of it.
+/// Building blocks of the controller's caches: indexes of Jobs and pods, tombstones for deleted
+/// objects, and the rules for which NodeWrights a change enqueues.
 @NullMarked
 package io.nodewright.api.seen;
 

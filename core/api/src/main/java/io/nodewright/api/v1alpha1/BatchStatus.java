@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `batchState` of a compartment; zero values are left out.
+/// A compartment's `batchState` in a NodeWright's status. Zero values are omitted.
 @Stored
 public record BatchStatus(
     @JsonPropertyDescription("Number of the current or next batch, starting at 1.")

@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import org.jspecify.annotations.Nullable;
 
-/// One of `spec.compartments` of a DeploymentPolicy as stored.
+/// An item of a DeploymentPolicy's `spec.compartments`.
 @Stored
 public record Compartment(
     @JsonPropertyDescription("Name of the compartment. Must be unique in the policy.")

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
-/// One of `status.compartmentStatuses`.
+/// A value of a NodeWright's `status.compartmentStatuses`.
 @Stored
 public record CompartmentStatus(
     @JsonPropertyDescription("Number of nodes in the compartment.") @Required

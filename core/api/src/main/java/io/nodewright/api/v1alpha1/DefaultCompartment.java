@@ -3,7 +3,7 @@ package io.nodewright.api.v1alpha1;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.default` of a DeploymentPolicy as stored.
+/// A DeploymentPolicy's `spec.default`.
 @Stored
 public record DefaultCompartment(
     @JsonPropertyDescription(

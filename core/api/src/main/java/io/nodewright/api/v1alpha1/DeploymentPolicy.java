@@ -7,14 +7,15 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import io.nodewright.api.Keys;
 import org.jspecify.annotations.Nullable;
 
-/// How a rollout goes through groups of nodes; it has no status.
+/// The custom resource that divides nodes into compartments and sets how each rolls out. It has no
+/// status.
 @Group(Keys.GROUP)
 @Version(Keys.API_VERSION)
 @Plural("deploymentpolicies")
 @Stored
 public class DeploymentPolicy extends CustomResource<DeploymentPolicySpec, Void> {
 
-  /// Absent until it is read or set: the whole spec is optional.
+  /// Leaves the spec null by default, because it is optional.
   @Override
   protected @Nullable DeploymentPolicySpec initSpec() {
     return null;

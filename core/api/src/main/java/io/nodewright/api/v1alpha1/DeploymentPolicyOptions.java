@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.deploymentPolicyOptions` as stored. The object's presence alone sets the override, by the
-/// schema's default.
+/// A NodeWright's `spec.deploymentPolicyOptions`. Even an empty object overrides the policy,
+/// because the schema defaults its field.
 @Stored
 public record DeploymentPolicyOptions(
     @JsonPropertyDescription(

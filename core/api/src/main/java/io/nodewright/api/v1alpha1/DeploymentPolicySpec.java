@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `spec` of a DeploymentPolicy as stored.
+/// The `spec` of a DeploymentPolicy.
 @Stored
 public record DeploymentPolicySpec(
     @JsonPropertyDescription("Budget and strategy of the nodes that no compartment matches.")

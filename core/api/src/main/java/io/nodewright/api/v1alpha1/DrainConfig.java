@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.drainConfig` as stored; durations are texts, which admission parses.
+/// A NodeWright's `spec.drainConfig`. Durations are strings, which admission validates.
 @Stored
 public record DrainConfig(
     @JsonPropertyDescription(

@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/// Strategy `exponential` as stored.
+/// A DeploymentPolicy's `exponential` strategy.
 @Stored
 public record ExponentialStrategy(
     @JsonPropertyDescription("Size of the first batch. Defaults to 1.") @Min(1)

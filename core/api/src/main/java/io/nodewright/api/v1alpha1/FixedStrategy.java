@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/// Strategy `fixed` as stored.
+/// A DeploymentPolicy's `fixed` strategy.
 @Stored
 public record FixedStrategy(
     @JsonPropertyDescription("Size of the first batch. Defaults to 1.") @Min(1)

@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Required;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An interrupt as stored.
+/// A package's `interrupt`, or a value of its `configInterrupts`.
 @Stored
 public record InterruptDefinition(
     @JsonPropertyDescription("Kind of interrupt to run on the host.") @Required

@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.interruptionBudget` as stored; at most one of the two is set.
+/// A NodeWright's `spec.interruptionBudget`. At most one field may be set.
 @Stored
 public record InterruptionBudget(
     @JsonPropertyDescription(

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `spec` of a MaintenancePolicy as stored.
+/// The `spec` of a MaintenancePolicy.
 @Stored
 public record MaintenancePolicySpec(
     @JsonPropertyDescription("Nodes that the policy governs. Unset or empty selects all nodes.")
@@ -47,7 +47,7 @@ public record MaintenancePolicySpec(
     this(nodeSelector, maxUnavailable, topology, windows, soak, healthChecks, null, null);
   }
 
-  /// `spec.topology`.
+  /// A MaintenancePolicy's `spec.topology`.
   @Stored
   public record Topology(
       @JsonPropertyDescription(
@@ -77,7 +77,7 @@ public record MaintenancePolicySpec(
       @JsonPropertyDescription("A query to the Prometheus server in the operator's settings.")
           @Nullable PrometheusCheck prometheus) {}
 
-  /// `spec.healthChecks[].prometheus`.
+  /// The `prometheus` field of a health check.
   @Stored
   public record PrometheusCheck(
       @JsonPropertyDescription("PromQL instant query. Any result or error holds new nodes.")

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// `status` of a MaintenancePolicy, written as a whole.
+/// The `status` of a MaintenancePolicy. The operator always replaces it as a whole.
 @Stored
 public record MaintenancePolicyStatus(
     @JsonPropertyDescription("Nodes that the policy selects.") @Nullable Integer selectedNodes,

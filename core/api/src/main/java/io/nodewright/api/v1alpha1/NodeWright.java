@@ -6,15 +6,15 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import io.nodewright.api.Keys;
 import org.jspecify.annotations.Nullable;
 
-/// The resource that says what is done on which hosts.
+/// The custom resource that declares which packages to install on which nodes.
 @Group(Keys.GROUP)
 @Version(Keys.API_VERSION)
 @Stored
 public class NodeWright extends CustomResource<NodeWrightSpec, NodeWrightStatus>
     implements Cloneable {
 
-  /// A copy that shares metadata, spec and status until others are set. Far cheaper than a new one,
-  /// for which the constructor reads the annotations of the class.
+  /// A shallow copy. It is much cheaper than a new instance, whose constructor reads the class's
+  /// annotations by reflection.
   public NodeWright copy() {
     try {
       return (NodeWright) clone();
@@ -23,7 +23,7 @@ public class NodeWright extends CustomResource<NodeWrightSpec, NodeWrightStatus>
     }
   }
 
-  /// Absent until it is read or set: the whole spec is optional.
+  /// Leaves the spec null by default, because it is optional.
   @Override
   protected @Nullable NodeWrightSpec initSpec() {
     return null;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// `spec` of a NodeWright as stored; we never write it. Every field may be absent.
+/// The `spec` of a NodeWright. Every field is optional.
 @Stored
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// `status` of a NodeWright, written as a whole.
+/// The `status` of a NodeWright. The operator always replaces it as a whole.
 @Stored
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)

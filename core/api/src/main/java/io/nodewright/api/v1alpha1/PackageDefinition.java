@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A package of `spec.packages` as stored; its key in the map is its name.
+/// A value of a NodeWright's `spec.packages`. The map key is the package's name.
 @Stored
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)

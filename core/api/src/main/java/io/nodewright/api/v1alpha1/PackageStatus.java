@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
-/// What a node records of a package, as copied into the status.
+/// A package's state on one node, as copied into the NodeWright's `status.nodeState`.
 @Stored
 public record PackageStatus(
     @JsonPropertyDescription("Package name.") @Required @Nullable String name,

@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/// A budget of a DeploymentPolicy as stored; exactly one of the two is set.
+/// A compartment's `budget` in a DeploymentPolicy. Exactly one field must be set.
 @Stored
 public record PolicyBudget(
     @JsonPropertyDescription(

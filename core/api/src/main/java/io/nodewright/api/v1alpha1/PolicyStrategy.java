@@ -3,7 +3,7 @@ package io.nodewright.api.v1alpha1;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/// A strategy as stored; exactly one of the three is set.
+/// A compartment's `strategy` in a DeploymentPolicy. Exactly one field must be set.
 @Stored
 public record PolicyStrategy(
     @JsonPropertyDescription("Every batch has initialBatch nodes.") @Nullable FixedStrategy fixed,

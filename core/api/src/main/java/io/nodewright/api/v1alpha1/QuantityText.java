@@ -1,6 +1,6 @@
 package io.nodewright.api.v1alpha1;
 
-/// The shape of a Kubernetes quantity as the schema checks it.
+/// The pattern that the CRD schema uses to validate Kubernetes quantities.
 final class QuantityText {
 
   static final String PATTERN =

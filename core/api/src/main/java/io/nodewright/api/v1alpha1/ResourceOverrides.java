@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// `resources` of a package as stored: texts, so that what a user wrote is kept.
+/// A package's `resources`. The quantities are strings, to preserve what the user wrote.
 @Stored
 public record ResourceOverrides(
     @JsonPropertyDescription("CPU request of each container.") @Pattern(QuantityText.PATTERN)

@@ -8,8 +8,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// How an object of the API is read and written: members that something newer wrote are passed
-/// over, since fabric8 would refuse the whole object, and absent members stay absent.
+/// Jackson settings for the API types: nulls are omitted, and unknown fields are ignored. Otherwise
+/// fabric8 would reject an object that a newer release wrote.
 @JacksonAnnotationsInside
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)

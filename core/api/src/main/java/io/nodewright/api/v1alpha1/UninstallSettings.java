@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
-/// `uninstall` of a package as stored.
+/// A package's `uninstall` settings.
 @Stored
 public record UninstallSettings(
     @JsonPropertyDescription(

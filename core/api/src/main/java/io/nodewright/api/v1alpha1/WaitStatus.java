@@ -3,7 +3,7 @@ package io.nodewright.api.v1alpha1;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/// An entry of `status.waits`.
+/// An item of a NodeWright's `status.waits`.
 @Stored
 public record WaitStatus(
     @JsonPropertyDescription("Wait reason, such as Paused or DrainBlocked.")

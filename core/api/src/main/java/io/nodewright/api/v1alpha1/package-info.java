@@ -1,7 +1,6 @@
-/// The kinds NodeWright and DeploymentPolicy as they are stored: plain shapes whose fields may all
-/// be absent, with the schema rules on the fields. Nothing is decided or defaulted here; the
-/// subjects `resource` and `job` turn them into what the engine works with. The CRDs are generated
-/// from these types.
+/// The NodeWright, DeploymentPolicy and MaintenancePolicy resources as they are stored, from which
+/// the CRDs are generated. Every field is nullable. The `resource` and `maintenance` packages apply
+/// defaults and convert these types to the engine's views.
 @NullMarked
 package io.nodewright.api.v1alpha1;
 

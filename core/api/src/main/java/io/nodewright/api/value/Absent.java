@@ -1,5 +1,7 @@
 package io.nodewright.api.value;
 
+/// The former name of [NullDefaults].
+///
 /// @deprecated use [NullDefaults]
 @Deprecated
 public final class Absent extends NullDefaults {

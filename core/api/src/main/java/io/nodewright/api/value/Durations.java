@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Go's durations, such as `1h30m`.
+/// Parses durations in Go's syntax, such as `1h30m`.
 public final class Durations {
 
   private static final Pattern PAIR =
@@ -16,8 +16,8 @@ public final class Durations {
 
   private Durations() {}
 
-  /// Reads a duration as Go does: an optional sign, then number and unit pairs, or a bare `0`.
-  /// Empty when the text is none, or is longer than Go can hold (292 years).
+  /// Parses a duration as Go does: an optional sign, then number and unit pairs, or a bare `0`.
+  /// Empty if the text is malformed, or exceeds Go's maximum of 292 years.
   public static Optional<Duration> parse(String text) {
     boolean negative = text.startsWith("-");
     String rest = negative || text.startsWith("+") ? text.substring(1) : text;
@@ -41,7 +41,7 @@ public final class Durations {
     return Optional.of(Duration.ofNanos(negative ? -nanos.longValue() : nanos.longValue()));
   }
 
-  /// Whole seconds, rounded up: a bound is never shorter than what was asked for.
+  /// Rounds up to whole seconds, so that a timeout is never shorter than requested.
   public static long wholeSeconds(Duration duration) {
     return duration.plusSeconds(1).minusNanos(1).toSeconds();
   }

@@ -9,8 +9,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Environment variables as one text each: compact JSON with sorted members, in the form that the
-/// API server gives back, so that an entry of a spec and the same entry of a Job are equal texts.
+/// Normalizes each environment variable to compact JSON with sorted keys and the API server's
+/// defaults, so that a variable in a spec compares equal to the same variable in a stored Job.
 public final class EnvEntries {
 
   private static final JsonMapper JSON =
@@ -19,7 +19,7 @@ public final class EnvEntries {
 
   private EnvEntries() {}
 
-  /// Reads the entries, in their order.
+  /// Normalizes the variables, keeping their order.
   public static List<EnvEntry> read(List<EnvVar> stored) {
     List<EnvEntry> entries = new ArrayList<>(stored.size());
     stored.forEach(each -> entries.add(read(each)));
@@ -37,8 +37,8 @@ public final class EnvEntries {
     return new EnvEntry(NullDefaults.text(stored.getName()), JSON.writeValueAsString(entry));
   }
 
-  /// Adds what the API server adds when a Pod template is stored.
-  @SuppressWarnings("unchecked") // a JSON object's members have names
+  /// Applies the defaults that the API server adds to a Pod template.
+  @SuppressWarnings("unchecked") // the keys of a JSON object are strings
   private static void fillIn(String kind, Object reference) {
     Map<String, Object> members = (Map<String, Object>) reference;
     switch (kind) {
@@ -50,7 +50,7 @@ public final class EnvEntries {
     }
   }
 
-  /// The server also rewrites quantities, `1024Ki` as `1Mi`; a plain number is the same for both.
+  /// Converts a quantity to a plain number, because the API server rewrites `1024Ki` as `1Mi`.
   private static String plain(Object quantity) {
     String text = String.valueOf(quantity);
     return Quantities.parse(text)

@@ -5,32 +5,31 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What an absent member of a stored object reads as. Null ends here.
+/// Replaces the null fields of Kubernetes objects with defaults, so that null does not reach other
+/// code.
 public class NullDefaults {
 
   NullDefaults() {}
 
-  /// An absent text reads as empty.
+  /// The string, or an empty one if it is null.
   public static String text(@Nullable String stored) {
     return Objects.requireNonNullElse(stored, "");
   }
 
-  /// An absent list reads as empty.
+  /// The list, or an empty one if it is null.
   public static <T> List<T> list(@Nullable List<T> stored) {
     return stored == null ? List.of() : stored;
   }
 
-  /// An absent map reads as empty.
+  /// The map, or an empty one if it is null.
   public static <V> Map<String, V> map(@Nullable Map<String, V> stored) {
     return stored == null ? Map.of() : stored;
   }
 
-  /// An absent switch reads as its semantic default.
   public static boolean flag(@Nullable Boolean stored, boolean fallback) {
     return stored == null ? fallback : stored;
   }
 
-  /// An absent number reads as its semantic default.
   public static int number(@Nullable Integer stored, int fallback) {
     return stored == null ? fallback : stored;
   }

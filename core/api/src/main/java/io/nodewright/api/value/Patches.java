@@ -6,19 +6,19 @@ import java.util.Map;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The bodies of patches that are no node's: conditional on the UID, or on UID and version.
+/// Builds patch bodies that are conditional on an object's UID, and optionally its resourceVersion.
 public final class Patches {
 
-  /// Members by name: the same patch is the same text in every process, whatever map it came from.
+  /// Sorts keys, so that a patch's text does not depend on map iteration order.
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
 
   private Patches() {}
 
-  /// A merge patch of an object with that UID. For another object the API server refuses it (422).
+  /// A merge patch for the object with this UID. The API server rejects it with 422 for any other.
   ///
-  /// @param metadata further members of `metadata`; a null value removes a member
-  /// @param others members beside `metadata`
+  /// @param metadata fields of `metadata`; a null value removes the field
+  /// @param others top-level fields other than `metadata`
   public static String merge(String uid, Map<String, ?> metadata, Map<String, ?> others) {
     Map<String, Object> withUid = new LinkedHashMap<>();
     withUid.put("uid", uid);
@@ -29,10 +29,10 @@ public final class Patches {
     return JSON.writeValueAsString(body);
   }
 
-  /// A JSON Patch that puts one value in the place of what is there, of exactly that version of the
-  /// object. For another one the API server answers 422.
+  /// A JSON Patch that sets one value. The API server rejects it with 422 unless the UID and
+  /// resourceVersion match.
   ///
-  /// @param pointer where, as a JSON pointer
+  /// @param pointer the JSON pointer of the value
   public static String replacing(String uid, String resourceVersion, String pointer, Object value) {
     return JSON.writeValueAsString(
         List.of(
@@ -41,8 +41,8 @@ public final class Patches {
             operation("add", pointer, value)));
   }
 
-  /// As [#replacing(String, String, String, Object)], and takes away what is at `removed`, which
-  /// has to be there.
+  /// Like [#replacing(String, String, String, Object)], and also removes the value at the pointer
+  /// `removed`, which must exist.
   public static String replacing(
       String uid, String resourceVersion, String pointer, Object value, String removed) {
     return JSON.writeValueAsString(

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Kubernetes quantities, compared as numbers. Read here and not by fabric8, whose numbers are
-/// rounded: `1Ei` must equal the same amount written out, or a Job never matches its spec.
+/// Parses Kubernetes quantities exactly. fabric8 rounds large ones, but `1Ei` must equal the same
+/// amount in digits, or a Job would never match its spec.
 public final class Quantities {
 
   private static final Pattern QUANTITY =
@@ -20,7 +20,7 @@ public final class Quantities {
 
   private Quantities() {}
 
-  /// Reads a quantity; the text is kept beside its number. Empty when the text is none.
+  /// Parses a quantity, keeping its original text. Empty if it is malformed.
   public static Optional<Resources.Amount> parse(String text) {
     Matcher quantity = QUANTITY.matcher(text);
     if (!quantity.matches()) {

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Label selectors.
+/// Converts label selectors between fabric8's type and the engine's.
 public final class Selectors {
 
   private Selectors() {}
 
-  /// Reads a selector; an absent one is [LabelSelector#EVERYTHING]. Empty when an operator is not
-  /// one of the four.
+  /// Converts a selector; an absent one is [LabelSelector#EVERYTHING]. Empty if it has an unknown
+  /// operator.
   public static Optional<LabelSelector> parse(
       io.fabric8.kubernetes.api.model.@Nullable LabelSelector stored) {
     if (stored == null) {
@@ -39,7 +39,6 @@ public final class Selectors {
         new LabelSelector(new TreeMap<>(NullDefaults.map(stored.getMatchLabels())), expressions));
   }
 
-  /// The selector as the API has it.
   public static io.fabric8.kubernetes.api.model.LabelSelector write(LabelSelector selector) {
     return new LabelSelectorBuilder()
         .withMatchLabels(selector.matchLabels())

@@ -11,7 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Times of the API: RFC 3339, written in UTC with seconds.
+/// Parses and formats Kubernetes timestamps (RFC 3339).
 public final class Times {
 
   private static final String PLAIN = "0000-00-00T00:00:00Z";
@@ -21,7 +21,7 @@ public final class Times {
 
   private Times() {}
 
-  /// Reads a time with any offset and any fraction of a second; empty when absent or unreadable.
+  /// Parses a timestamp with any offset and precision; empty if it is absent or malformed.
   public static Optional<Instant> parse(@Nullable String text) {
     if (text == null || text.isEmpty()) {
       return Optional.empty();
@@ -33,8 +33,8 @@ public final class Times {
     }
   }
 
-  /// Whether it has the form in which nearly all times come, `2027-01-01T00:00:00Z`, by its digits:
-  /// the general parser costs fifty times as much.
+  /// Whether the text has the usual form, `2027-01-01T00:00:00Z`, which is parsed by hand. The
+  /// general parser is fifty times slower.
   private static boolean isPlain(String text) {
     if (text.length() != PLAIN.length()) {
       return false;
@@ -49,7 +49,7 @@ public final class Times {
     return true;
   }
 
-  /// @throws DateTimeException when there is no such day or time of day
+  /// @throws DateTimeException if the date or time is out of range
   private static Instant plain(String text) {
     LocalDate day = LocalDate.of(number(text, 0, 4), number(text, 5, 7), number(text, 8, 10));
     LocalTime time = LocalTime.of(number(text, 11, 13), number(text, 14, 16), number(text, 17, 19));
@@ -60,13 +60,13 @@ public final class Times {
     return Integer.parseInt(text, from, to, 10);
   }
 
-  /// Writes a time in UTC; fractions of a second are cut off.
+  /// Formats a timestamp in UTC, truncated to seconds.
   public static String text(Instant time) {
     if (time.isBefore(YEAR_0) || !time.isBefore(YEAR_10000)) {
       return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }
     LocalDateTime at = LocalDateTime.ofEpochSecond(time.getEpochSecond(), 0, ZoneOffset.UTC);
-    // A status has a time for each node that works: the general formatter costs many times as much.
+    // Formatted by hand for speed, because a status has a timestamp for each node in progress.
     StringBuilder text = new StringBuilder(PLAIN);
     put(text, 2, at.getYear() / 100);
     put(text, 4, at.getYear() % 100);
@@ -78,7 +78,7 @@ public final class Times {
     return text.toString();
   }
 
-  /// Puts a number of two digits before that place.
+  /// Writes a two-digit number into the two characters before index `end`.
   private static void put(StringBuilder text, int end, int number) {
     text.setCharAt(end - 2, (char) ('0' + number / 10));
     text.setCharAt(end - 1, (char) ('0' + number % 10));

@@ -3,12 +3,12 @@ package io.nodewright.api.value;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.rollout.Toleration;
 
-/// Taints and tolerations.
+/// Converts fabric8's taints and tolerations to the engine's types.
 public final class Tolerations {
 
   private Tolerations() {}
 
-  /// Reads a toleration. A negative number of seconds means at once, as Kubernetes takes it.
+  /// Converts a toleration. As in Kubernetes, a negative `tolerationSeconds` counts as 0.
   public static Toleration read(io.fabric8.kubernetes.api.model.Toleration stored) {
     Long seconds = stored.getTolerationSeconds();
     return new Toleration(
@@ -19,7 +19,6 @@ public final class Tolerations {
         seconds == null ? Toleration.FOR_EVER : Math.max(0, seconds));
   }
 
-  /// Reads a taint.
   public static Taint read(io.fabric8.kubernetes.api.model.Taint stored) {
     return new Taint(
         NullDefaults.text(stored.getKey()),

@@ -1,6 +1,5 @@
-/// Values of the API that are texts or lists on the wire: durations, quantities, times, label
-/// selectors, tolerations. Each is read into the engine's own type once; a text that is none gives
-/// an empty answer, and the caller says where it stood.
+/// Parsers for common Kubernetes values: durations, quantities, timestamps, label selectors and
+/// tolerations. Malformed input gives an empty result, and the caller reports the field at fault.
 @NullMarked
 package io.nodewright.api.value;
 
