@@ -10,7 +10,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// The register of 01 §8, spelled out once more.
+/// Pins every label and annotation key. Keys are stored in clusters, so none may change by
+/// accident.
 class KeysTest {
 
   private static final String REGISTER =

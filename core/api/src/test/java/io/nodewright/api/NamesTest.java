@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The vectors of 03 §2 and §3.
+/// Pins the generated names of Jobs, ConfigMaps, volumes and labels.
 class NamesTest {
 
   private static final String NW = "gpu-tuning";
@@ -44,7 +44,7 @@ class NamesTest {
                 NW, Stage.UNINSTALL_INTERRUPT, Interrupt.Type.RESTART_ALL_SERVICES, AWS_NODE),
             "gpu-tuning-uninstall-interrupt-restartallservices-ip-1-8a412dbf"),
         arguments(
-            "merged service interrupt of 03 §21",
+            "interrupt Job that restarts services",
             Names.interruptJob(NW, Stage.INTERRUPT, Interrupt.Type.SERVICE, "worker-7"),
             "gpu-tuning-interrupt-service-worker-7-39f0800c"),
         arguments(
@@ -58,16 +58,16 @@ class NamesTest {
             Names.packageConfigMap(NW, new PackageRef("tuning", "1.2.3")),
             "gpu-tuning-tuning-1.2.3"),
         arguments(
-            "package ConfigMap in lower case, without plus",
+            "package ConfigMap is lower case and has no plus sign",
             Names.packageConfigMap(NW, new PackageRef("tuning", "1.2.3-RC.1+b1")),
             "gpu-tuning-tuning-1.2.3-rc.1-b1"),
         arguments("package volume", Names.packageVolume("tuning"), "tuning"),
         arguments(
-            "package volume that would collide with the host's",
+            "package volume whose name would collide with the host root volume",
             Names.packageVolume("root-mount"),
             "root-mount-config"),
-        arguments("label of a short text", Names.labelValue("worker-7"), "worker-7"),
-        arguments("label without plus", Names.labelValue("tuning-1.2.3+b1"), "tuning-1.2.3-b1"),
+        arguments("label for a short value", Names.labelValue("worker-7"), "worker-7"),
+        arguments("label for a version with a plus sign", Names.labelValue("tuning-1.2.3+b1"), "tuning-1.2.3-b1"),
         arguments(
             "label of a long node name", Names.labelValue(LONG_NODE), "a".repeat(54) + "-c1bcfe0a"),
         arguments(

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Nobody but [Keys] spells the prefix in code (style rule 14).
+/// The key prefix `nvidia.com` may appear as a literal only in [Keys].
 class PrefixTest {
 
   @Test

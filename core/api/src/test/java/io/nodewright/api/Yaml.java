@@ -6,25 +6,24 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/// Objects from YAML, read as fabric8's client reads them.
+/// Parses YAML fixtures with the fabric8 client's serializer.
 public final class Yaml {
 
   private static final KubernetesSerialization CLIENT = new KubernetesSerialization();
 
   private Yaml() {}
 
-  /// Reads an object.
   public static <T> T read(Class<T> type, String yaml) {
-    // A text that begins with a brace would be taken for JSON.
+    // Without the document marker, text that starts with a brace would be parsed as JSON.
     return CLIENT.unmarshal("---\n" + yaml, type);
   }
 
-  /// Reads an object from a file beside the tests.
+  /// Reads an object from a test resource.
   public static <T> T readFile(Class<T> type, String name) {
     return read(type, file(name));
   }
 
-  /// The object as the client sends it.
+  /// Serializes the object as the client would send it to the API server.
   public static String json(Object object) {
     return CLIENT.asJson(object);
   }

@@ -39,7 +39,7 @@ public final class FakeKubeApi implements KubeApi {
     responses.put(line, response);
   }
 
-  /// Runs `task` before the next such request is answered.
+  /// Runs `task` once, just before the next request that matches `line` gets its response.
   void during(String line, Runnable task) {
     inFlight.put(line, task);
   }
@@ -52,7 +52,7 @@ public final class FakeKubeApi implements KubeApi {
     return List.copyOf(requests);
   }
 
-  /// The events that were sent, as JSON.
+  /// The bodies of the requests that created Kubernetes Events, as JSON.
   public List<String> events() {
     return requests.stream()
         .filter(each -> each.line().endsWith("/events"))

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
-/// Schedulers that leave the passing of time to the test.
+/// Schedulers that let a test control time.
 public final class TestSchedulers {
   private TestSchedulers() {}
 

@@ -18,7 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A new check needs no change to caching, requeueing or reporting.
+/// Adding an admission check requires no change to decision caching, requeueing or status
+/// reporting.
 class AdmissionCheckTest {
   private static final Instant DEADLINE = Fixtures.START.plusSeconds(90);
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Budget maths and batch sizes: contract 05 §4 and §6.3.
+/// Budget ceilings, and how each strategy sizes the next batch.
 class BatchGrowthTest {
 
   @ParameterizedTest(name = "{0}")
@@ -36,19 +36,19 @@ class BatchGrowthTest {
   static Stream<Arguments> sizes() {
     Strategy twofold = new Strategy.Exponential(1, 2, Thresholds.DEFAULTS);
     return Stream.of(
-        arguments("exponential growth ends at the population", twofold, 32, false, 10, 40, 40),
+        arguments("exponential growth is capped at the number of nodes", twofold, 32, false, 10, 40, 40),
         arguments(
-            "linear shrinks to no less than one",
+            "a linear batch never shrinks below one",
             new Strategy.Linear(1, 3, Thresholds.DEFAULTS),
             2,
             true,
             10,
             40,
             1),
-        arguments("exponential halves, rounded down", twofold, 5, true, 10, 40, 2),
-        arguments("past the safety limit it grows all the same", twofold, 5, true, 60, 40, 10),
+        arguments("an exponential batch is halved after a failure, rounded down", twofold, 5, true, 10, 40, 2),
+        arguments("past the safety limit, a batch grows even after a failure", twofold, 5, true, 60, 40, 10),
         arguments(
-            "fixed stays as it is",
+            "a fixed batch keeps its size after a failure",
             new Strategy.Fixed(5, Thresholds.DEFAULTS),
             5,
             true,
@@ -63,7 +63,6 @@ class BatchGrowthTest {
     assertEquals(expected, budget.ceiling(population));
   }
 
-  /// The examples of 05 §4.
   static Stream<Arguments> ceilings() {
     return Stream.of(
         arguments(new Budget.Percent(25), 10, 2),

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// No more nodes go down than the budget allows, whatever happens to those that are down.
+/// The number of disrupted nodes never exceeds the budget, even if those nodes are tainted, fail or
+/// are deselected.
 class BudgetSlotsTest {
   private static final Taint FOREIGN =
       new Taint("node.cilium.io/agent-not-ready", "", "NoSchedule");

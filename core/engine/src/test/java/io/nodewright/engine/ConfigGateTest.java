@@ -27,22 +27,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The way of a changed configMap at an unchanged version: contract 02 §6 and its rows of §9 that
-/// need no interrupt.
+/// How a change to a package's configMap is rolled out when its version stays the same. The change
+/// is held back until the package is complete on every node, or has failed at or after its config
+/// stage.
 class ConfigGateTest {
 
   private static final String P = "p|1.0.0";
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"opening", "closed", "order", "changesMidway", "special"})
+  @MethodSource({"deliveredChanges", "heldChanges", "writeOrder", "changesMidway", "edgeCases"})
   void rule(String rule, Executable scenario) throws Throwable {
     scenario.execute();
   }
 
-  static Stream<Arguments> opening() {
+  static Stream<Arguments> deliveredChanges() {
     return Row.table(
         row(
-            "a changed key of a done package goes out and config runs",
+            "changing a key of a complete package updates the ConfigMap and reruns config",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2")).settle();
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
@@ -51,7 +52,7 @@ class ConfigGateTest {
               assertEquals(Map.of("p", List.of("a")), fleet.published("nw").configUpdates());
             }),
         row(
-            "when it is done everywhere the changed keys are forgotten",
+            "configUpdates is cleared once every node has rerun config",
             () -> {
               TestFleet fleet = done("n1", "n2").edit("nw", nw("2")).settle();
               fleet.complete("n1", "p").settle();
@@ -63,7 +64,7 @@ class ConfigGateTest {
               assertEquals(2, fleet.published("nw").observedGeneration());
             }),
         row(
-            "the gate opens when the second node is done",
+            "a held change is delivered when the last node completes",
             () -> {
               TestFleet fleet = halfDone().edit("nw", nw("2")).settle();
               fleet.complete("n2", "p").settle();
@@ -72,7 +73,7 @@ class ConfigGateTest {
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
             }),
         row(
-            "a node that fails at config opens the gate, and others that run start over",
+            "a config failure on one node releases the change and restarts the config Jobs of the others",
             () -> {
               TestFleet fleet = failingAtConfig();
               String before = fleet.job("n2", "p").orElseThrow().uid();
@@ -82,7 +83,7 @@ class ConfigGateTest {
               assertFalse(before.equals(fleet.job("n2", "p").orElseThrow().uid()));
             }),
         row(
-            "of nodes at apply nothing is reset and no Job goes",
+            "a node that is still in apply keeps its state and its Job",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1")).settle();
               String before = fleet.job("n2", "p").orElseThrow().uid();
@@ -94,7 +95,7 @@ class ConfigGateTest {
               assertEquals(before, fleet.job("n2", "p").orElseThrow().uid());
             }),
         row(
-            "a stage that is timed out at config leaves that with the change",
+            "a change restarts a config stage that has timed out",
             () -> {
               TestFleet fleet = done("n1");
               fleet.entry("n1", "nw", P, Stage.CONFIG, StageState.IN_PROGRESS).settle();
@@ -106,7 +107,7 @@ class ConfigGateTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "without a node in scope the data is replaced at once",
+            "with no selected node the ConfigMap is updated immediately",
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw("1")).settle();
               fleet.edit("nw", nw("2")).settle();
@@ -142,7 +143,7 @@ class ConfigGateTest {
                   fleet.published("nw").configUpdates());
             }),
         row(
-            "a first configMap at the same version is an ordinary change",
+            "adding a configMap at the same version is an ordinary change",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -158,10 +159,10 @@ class ConfigGateTest {
             }));
   }
 
-  static Stream<Arguments> closed() {
+  static Stream<Arguments> heldChanges() {
     return Row.table(
         row(
-            "while a node is not done the change is held, and that is said",
+            "a change is held and reported while a node is incomplete",
             () -> {
               TestFleet fleet = halfDone().edit("nw", nw("2"));
               fleet.pass("nw");
@@ -191,7 +192,7 @@ class ConfigGateTest {
                       .count());
             }),
         row(
-            "a failure at apply does not open the gate",
+            "a failure in apply does not release the change",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.failAttempt("n1", "p").settle();
@@ -201,7 +202,7 @@ class ConfigGateTest {
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
             }),
         row(
-            "while paused it is held, and goes out after the resume",
+            "a change is held while paused and delivered after resuming",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2").paused()).settle();
               assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
@@ -210,14 +211,14 @@ class ConfigGateTest {
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
             }),
         row(
-            "while disabled it is held, and the generation is not said to be reached",
+            "a change is held while disabled, and observedGeneration does not advance",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2").disabled()).settle();
               assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
               assertEquals(1, fleet.published("nw").observedGeneration());
             }),
         row(
-            "while the package is being uninstalled on a node it is held on all",
+            "a change is held for all nodes while one is uninstalling the package",
             () -> {
               TestFleet fleet = done("n1", "n2");
               fleet
@@ -228,7 +229,7 @@ class ConfigGateTest {
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "data that no ConfigMap can hold is held before any node is set back",
+            "data too large for a ConfigMap is held before any node reruns config",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("x".repeat(1024 * 1024 + 1))).settle();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
@@ -236,7 +237,7 @@ class ConfigGateTest {
               assertEquals("CONFIG_CHANGE_HELD", fleet.verdict("", "p"));
             }),
         row(
-            "while a record cannot be read it is held on all",
+            "a change is held for all nodes while one node's state is unreadable",
             () -> {
               TestFleet fleet = done("n1", "n2");
               NodeState good = fleet.view("n2").record("nw").state();
@@ -248,10 +249,10 @@ class ConfigGateTest {
             }));
   }
 
-  static Stream<Arguments> order() {
+  static Stream<Arguments> writeOrder() {
     return Row.table(
         row(
-            "an edit is one write, and no stage starts before it is seen",
+            "the ConfigMap is updated first, and config starts in a later reconcile",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2"));
               fleet.pass("nw");
@@ -263,7 +264,7 @@ class ConfigGateTest {
               assertEquals("config", fleet.settle().running("n1", "p"));
             }),
         row(
-            "stopped after any write, the change ends the same",
+            "a change completes if the operator is killed after any write",
             () ->
                 IntStream.range(0, 40)
                     .forEach(
@@ -278,7 +279,7 @@ class ConfigGateTest {
                               "2", ranConfigWith(fleet, "n1"), () -> "killed after " + writes);
                         })),
         row(
-            "stopped after any write of the erroring branch, the change ends the same",
+            "a change that fixes a failing node completes if the operator is killed after any write",
             () ->
                 IntStream.range(0, 40)
                     .forEach(
@@ -292,10 +293,10 @@ class ConfigGateTest {
                               "2", ranConfigWith(fleet, "n1"), () -> "killed after " + writes);
                         })),
         row(
-            "what a Job of the old data comes to during the change counts for nothing",
+            "the result of a Job that ran with the old data is discarded",
             () -> {
               TestFleet fleet = failingAtConfig().edit("nw", nw("2"));
-              fleet.pass("nw"); // delivered
+              fleet.pass("nw"); // updates the ConfigMap
               fleet.complete("n2", "p");
               fleet.settle();
               assertEquals("config/in_progress", fleet.at("n2", "nw", P));
@@ -306,7 +307,7 @@ class ConfigGateTest {
   static Stream<Arguments> changesMidway() {
     return Row.table(
         row(
-            "an edit half-way joins, with its keys",
+            "a second edit during a change adds its keys to that change",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2"));
               passes(fleet, 2);
@@ -316,7 +317,7 @@ class ConfigGateTest {
               assertEquals("3", ranConfigWith(fleet, "n1"));
             }),
         row(
-            "a second change of the same key waits for the first to be done",
+            "a second change of the same key waits for the first to finish",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2")).settle();
               fleet.edit("nw", nw("3")).settle();
@@ -326,7 +327,7 @@ class ConfigGateTest {
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "a second change joins where the first one fails",
+            "a second change is merged into a first one that is failing",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2")).settle();
               fleet.failAttempt("n1", "p").settle();
@@ -354,7 +355,7 @@ class ConfigGateTest {
               assertEquals("2", ranConfigWith(fleet.record("n2", "nw", good).runToTheEnd(), "n2"));
             }),
         row(
-            "a node that joins half-way with a done record is set back too",
+            "a complete node that is selected again during a change also reruns config",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -370,7 +371,7 @@ class ConfigGateTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "an uninstall does not wait for an edit that the node has not begun",
+            "an uninstall does not wait for a change that the node has not started",
             () -> {
               TestFleet fleet = enabled(false, "1").runToTheEnd();
               fleet.edit("nw", nwEnabled(false, "2")).pass("nw");
@@ -379,7 +380,7 @@ class ConfigGateTest {
               assertEquals("none", fleet.runToTheEnd().at("n1", "nw", P));
             }),
         row(
-            "deleted half-way the change is left and the package uninstalled",
+            "deleting the NodeWright during a change abandons it and uninstalls the package",
             () -> {
               TestFleet fleet = enabled(false, "1").runToTheEnd();
               fleet.edit("nw", nwEnabled(false, "2"));
@@ -389,7 +390,7 @@ class ConfigGateTest {
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
-            "another version half-way: its own data at once, the change is forgotten",
+            "a new version during a change replaces that change with its own config",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2"));
               passes(fleet, 3);
@@ -402,7 +403,7 @@ class ConfigGateTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "the package removed half-way: the change is forgotten with it",
+            "removing the package during a change discards the change",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2"));
               passes(fleet, 2);
@@ -413,7 +414,7 @@ class ConfigGateTest {
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
             }),
         row(
-            "taken back half-way, the mark goes and all is as before",
+            "reverting a change midway restores the old data and leaves no annotation behind",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nw("2"));
               passes(fleet, 2);
@@ -425,17 +426,17 @@ class ConfigGateTest {
             }));
   }
 
-  static Stream<Arguments> special() {
+  static Stream<Arguments> edgeCases() {
     return Row.table(
         row(
-            "a ConfigMap deleted by hand comes back with the wanted data and no stage runs",
+            "a deleted ConfigMap is recreated and no stage runs",
             () -> {
               TestFleet fleet = done("n1").loseConfigMaps().settle();
               assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "one that came back from a backup without its owner is adopted, and gets the wanted data",
+            "a ConfigMap restored from a backup without an owner is adopted and updated",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -447,7 +448,7 @@ class ConfigGateTest {
               assertEquals(List.of(), events(fleet, "ConfigNotKnown"));
             }),
         row(
-            "without a digest, a package added again counts as done, and that its config is not known is said",
+            "without a config digest, a package that is added again counts as complete and emits ConfigNotKnown",
             () -> {
               TestFleet fleet =
                   done("n1", "n2")
@@ -466,7 +467,7 @@ class ConfigGateTest {
               assertEquals(Map.of("a", "2"), fleet.delivered("nw", P));
             }),
         row(
-            "it is said, too, of nodes that a list had hidden when the ConfigMap was made",
+            "ConfigNotKnown is also emitted for nodes that were missing from the cache when the ConfigMap was created",
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw("1")).settle();
               assertEquals(Map.of("a", "1"), fleet.delivered("nw", P));
@@ -481,7 +482,7 @@ class ConfigGateTest {
               assertEquals(List.of(), events(fleet, "ConfigNotKnown"));
             }),
         row(
-            "but not of the only node when it is selected again: its ConfigMap was there all the time",
+            "ConfigNotKnown is not emitted for a node that is selected again while the ConfigMap still exists",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -494,7 +495,7 @@ class ConfigGateTest {
               assertEquals(List.of(), events(fleet, "ConfigNotKnown"));
             }),
         row(
-            "of a node where it is not done nothing is said: config runs there anyway",
+            "ConfigNotKnown is not emitted for a node that will run config anyway",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.complete("n1", "p").settle();
@@ -505,7 +506,7 @@ class ConfigGateTest {
               assertEquals("config", fleet.running("n1", "p"));
             }),
         row(
-            "a config stage that runs while its ConfigMap goes may have begun with the old one",
+            "ConfigNotKnown is emitted if the ConfigMap is deleted while config is running",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.complete("n1", "p").settle();
@@ -516,7 +517,7 @@ class ConfigGateTest {
               assertEquals("config", fleet.running("n1", "p"));
             }),
         row(
-            "one that has ended, and is not recorded yet, ran with the old one",
+            "ConfigNotKnown is emitted if the ConfigMap is deleted before a finished config stage is recorded",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.complete("n1", "p").settle().complete("n1", "p");
@@ -524,7 +525,7 @@ class ConfigGateTest {
               assertEquals(1, events(fleet, "ConfigNotKnown").size());
             }),
         row(
-            "a config stage runs on while its ConfigMap is not seen, with a change held",
+            "a config stage keeps running if its ConfigMap disappears while a change is held",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("1")).settle();
               fleet.complete("n1", "p").settle();
@@ -548,7 +549,7 @@ class ConfigGateTest {
                   "2", ranConfigWith(fleet.relabel("n1", "zone", "east").runToTheEnd(), "n1"));
             }),
         row(
-            "data that was edited by hand is restored, and no node runs it",
+            "a manual edit of the ConfigMap is reverted and no stage runs",
             () -> {
               TestFleet fleet = done("n1");
               fleet.editConfigMap("nw", P, new TreeMap<>(Map.of("a", "mine"))).settle();
@@ -556,7 +557,7 @@ class ConfigGateTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "a key added through the gate replaces a Job that runs",
+            "delivering a new key replaces a running Job",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1")).settle();
               String before = fleet.job("n2", "p").orElseThrow().uid();
@@ -569,7 +570,7 @@ class ConfigGateTest {
                   List.copyOf(fleet.built("n2", "p", Stage.APPLY).orElseThrow().configKeys()));
             }),
         row(
-            "a changed key with an interrupt runs config, the interrupt and what follows it",
+            "changing a key that has an interrupt runs config, interrupt and post-interrupt",
             () -> {
               TestFleet fleet = interrupting("1").runToTheEnd();
               fleet.edit("nw", nwInterrupting("2")).runToTheEnd();
@@ -578,7 +579,7 @@ class ConfigGateTest {
               assertEquals(Map.of(), fleet.published("nw").configUpdates());
             }),
         row(
-            "where the package is uninstalled it holds nothing, and is installed with new data",
+            "an uninstalled package does not hold a change, and can be reinstalled afterwards",
             () -> {
               TestFleet fleet = enabled(false, "1").runToTheEnd();
               fleet.edit("nw", nwEnabled(true, "1")).runToTheEnd();
@@ -589,7 +590,7 @@ class ConfigGateTest {
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "configInterrupts edited alone run nothing",
+            "editing only configInterrupts runs nothing",
             () -> {
               TestFleet fleet = done("n1").edit("nw", nwInterrupting("1"));
               assertTrue(fleet.settle().nodesAtWork().isEmpty());
@@ -597,7 +598,6 @@ class ConfigGateTest {
             }));
   }
 
-  // ---- the usual fleets
 
   private static Fixtures.PackageBuilder configured(String value) {
     return aPackage("p", "1.0.0").config("a", value);
@@ -627,13 +627,13 @@ class ConfigGateTest {
     return new TestFleet().nodes(nodes).nodeWright(nw("1")).runToTheEnd();
   }
 
-  /// n1 is done, n2 runs config.
+  /// `n1` is complete and `n2` is running config.
   private static TestFleet halfDone() {
     TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1"));
     return fleet.runToTheEndOf("n1").complete("n2", "p").settle();
   }
 
-  /// Both run config; an attempt on n1 has failed.
+  /// Both nodes are running config, and an attempt on `n1` has failed.
   private static TestFleet failingAtConfig() {
     TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1")).settle();
     fleet.complete("n1", "p").complete("n2", "p").settle();

@@ -16,8 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// What passes remember for speed changes no decision. [TestFleet] compares each of its passes with
-/// one that remembers nothing; here the fleet goes through whatever comes.
+/// The decision cache must never change a decision. [TestFleet] compares every reconcile with an
+/// uncached one; this test drives it through random changes.
 class DecisionCacheTest {
 
   @Test
@@ -32,7 +32,7 @@ class DecisionCacheTest {
             happens(fleet, step / 4, "n" + (step % 4 + 1));
             for (String name : List.of("base", "late", "tune")) {
               if (fleet.exists(name)) {
-                fleet.pass(name); // compares
+                fleet.pass(name); // asserts that the cached and uncached decisions match
               }
             }
           }
@@ -108,7 +108,7 @@ class DecisionCacheTest {
   }
 
   @Test
-  @DisplayName("a quiet decision on the same views is not worked out again, only its next look is")
+  @DisplayName("an idle decision is reused for an unchanged snapshot, with only its requeue time updated")
   void sameViews() {
     TestFleet fleet = aFleet();
     fleet.runToTheEnd();

@@ -21,15 +21,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What happens to a package's Job, its record and its node when … : each row of contract 03 §17
-/// that is about a package, and the evidence of §12.4. Every row begins with `apply` running on one
-/// node.
+/// How a stage's Job, its package record and its node's status respond to outside disturbances.
+/// Every case starts with `apply` running on one node.
 class DisturbanceMatrixTest {
 
   private static final String P = "p|1.0.0";
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"podsLost", "podsThatDoNotStart", "failures", "things", "people", "told"})
+  @MethodSource({"podsLost", "podsThatDoNotStart", "failures", "clusterChanges", "manualChanges", "reportedEvents"})
   void situation(String situation, Executable scenario) throws Throwable {
     scenario.execute();
   }
@@ -37,7 +36,7 @@ class DisturbanceMatrixTest {
   static Stream<Arguments> podsLost() {
     return Row.table(
         row(
-            "DM Pod evicted, preempted, or shut down with its node",
+            "the pod is evicted, preempted or shut down with its node",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
@@ -45,7 +44,7 @@ class DisturbanceMatrixTest {
               unchanged(fleet, job);
             }),
         row(
-            "DM Pod deleted by a person",
+            "a user deletes the pod",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
@@ -53,7 +52,7 @@ class DisturbanceMatrixTest {
               unchanged(fleet, job);
             }),
         row(
-            "DM Pod refused by the kubelet",
+            "the kubelet rejects the pod",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
@@ -63,10 +62,10 @@ class DisturbanceMatrixTest {
               }
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
-              assertFalse(job.equals(jobUid(fleet)), "swept, a new Job");
+              assertFalse(job.equals(jobUid(fleet)), "the failed Job is replaced");
             }),
         row(
-            "DM node crashes hard, its container killed",
+            "the node crashes and the container is reported as killed",
             () -> {
               TestFleet fleet = applying();
               fleet.attempt("n1", "p", 137, "Error", false, false).settle();
@@ -75,7 +74,7 @@ class DisturbanceMatrixTest {
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "DM node crashes hard, its container of unknown status",
+            "the node crashes and the container's status is unknown",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
@@ -83,7 +82,7 @@ class DisturbanceMatrixTest {
               unchanged(fleet, job);
             }),
         row(
-            "DM node NotReady for long",
+            "the node stays NotReady",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
@@ -96,7 +95,7 @@ class DisturbanceMatrixTest {
               unchanged(fleet, job);
             }),
         row(
-            "DM node NotReady, a toleration of the user runs out",
+            "the node is NotReady and the user's toleration expires",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -115,7 +114,7 @@ class DisturbanceMatrixTest {
               unchanged(fleet, job);
             }),
         row(
-            "DM node drained by somebody else",
+            "someone else drains the node",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
@@ -124,7 +123,7 @@ class DisturbanceMatrixTest {
               unchanged(fleet, job);
             }),
         row(
-            "DM replacement Pod overlaps its predecessor",
+            "a replacement pod overlaps its predecessor",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
@@ -137,7 +136,7 @@ class DisturbanceMatrixTest {
   static Stream<Arguments> podsThatDoNotStart() {
     return Row.table(
         row(
-            "DM API server refuses the Pod",
+            "the API server rejects the pod",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
@@ -147,11 +146,11 @@ class DisturbanceMatrixTest {
               assertEquals(2, events(fleet, "PodRejected").size(), "on node and NodeWright");
               fleet.pass("nw");
               assertEquals(1, fleet.events("NodesHeld").size());
-              assertTrue(fleet.wait(Duration.ofHours(1)).pass("nw").quiet(), "told once");
+              assertTrue(fleet.wait(Duration.ofHours(1)).pass("nw").quiet(), "reported only once");
               unchanged(fleet, job);
             }),
         row(
-            "DM API server refuses the Job",
+            "the API server rejects the Job",
             () -> {
               TestFleet fleet = applying();
               JobFacts job = fleet.job("n1", "p").orElseThrow();
@@ -164,7 +163,7 @@ class DisturbanceMatrixTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "DM image cannot be pulled",
+            "the image cannot be pulled",
             () -> {
               TestFleet fleet = applying();
               fleet.waiting("n1", "p", "ImagePullBackOff").pass("nw");
@@ -175,7 +174,7 @@ class DisturbanceMatrixTest {
               timedOut(fleet);
             }),
         row(
-            "DM image becomes pullable",
+            "the image becomes available",
             () -> {
               TestFleet fleet = applying();
               fleet.waiting("n1", "p", "ErrImageNeverPull").settle();
@@ -184,7 +183,7 @@ class DisturbanceMatrixTest {
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "DM ConfigMap or Secret of env missing",
+            "a ConfigMap or Secret that env refers to is missing",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
@@ -201,16 +200,16 @@ class DisturbanceMatrixTest {
 
   static Stream<Arguments> failures() {
     return Row.table(
-        row("DM step exits with an error", () -> failsAndTimesOut(1, "Error")),
-        row("DM step runs out of memory", () -> failsAndTimesOut(137, "OOMKilled")),
-        row("DM check exits with an error", () -> failsAndTimesOut(3, "Error")),
-        row("DM step hangs", () -> failsAndTimesOut(-1, "DeadlineExceeded")));
+        row("the step exits with an error", () -> failsAndTimesOut(1, "Error")),
+        row("the step runs out of memory", () -> failsAndTimesOut(137, "OOMKilled")),
+        row("the check exits with an error", () -> failsAndTimesOut(3, "Error")),
+        row("the step hangs", () -> failsAndTimesOut(-1, "DeadlineExceeded")));
   }
 
-  static Stream<Arguments> things() {
+  static Stream<Arguments> clusterChanges() {
     return Row.table(
         row(
-            "DM node deleted",
+            "the node is deleted",
             () -> {
               TestFleet fleet = applying().deleteNode("n1");
               fleet.pass("nw");
@@ -220,15 +219,15 @@ class DisturbanceMatrixTest {
               assertEquals("0/0", fleet.published("nw").completeNodes());
             }),
         row(
-            "DM operator restarts",
+            "the operator restarts",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
-              assertTrue(fleet.pass("nw").quiet(), "record, Job and marker say all");
+              assertTrue(fleet.pass("nw").quiet(), "all state is stored in the cluster");
               unchanged(fleet, job);
             }),
         row(
-            "DM terminated-Pod GC removes archives",
+            "pod garbage collection removes the failed pods",
             () -> {
               TestFleet fleet = applying().failAttempt("n1", "p").settle();
               fleet.loseAttempts("n1", "p").settle();
@@ -237,7 +236,7 @@ class DisturbanceMatrixTest {
               timedOut(fleet);
             }),
         row(
-            "DM TTL controller deletes a timed-out Job",
+            "the TTL controller deletes a timed-out Job",
             () -> {
               TestFleet fleet = applying().failAttempt("n1", "p").settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
@@ -249,10 +248,10 @@ class DisturbanceMatrixTest {
             }));
   }
 
-  static Stream<Arguments> people() {
+  static Stream<Arguments> manualChanges() {
     return Row.table(
         row(
-            "DM Job deleted by hand, unfinished",
+            "a user deletes an unfinished Job",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
@@ -261,7 +260,7 @@ class DisturbanceMatrixTest {
               assertFalse(job.equals(jobUid(fleet)));
             }),
         row(
-            "DM marker removed by hand",
+            "a user removes a completed Job's state-recorded annotation",
             () -> {
               TestFleet fleet = applying().complete("n1", "p").settle();
               fleet.unmark(fleet.jobNames().getFirst()).settle();
@@ -269,7 +268,7 @@ class DisturbanceMatrixTest {
               assertTrue(fleet.jobs().getFirst().processed());
             }),
         row(
-            "DM marker of a timed-out Job removed by hand",
+            "a user removes a timed-out Job's state-recorded annotation",
             () -> {
               TestFleet fleet = applying().failAttempt("n1", "p").settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
@@ -277,7 +276,7 @@ class DisturbanceMatrixTest {
               timedOut(fleet);
             }),
         row(
-            "DM suspend patched by hand",
+            "a user suspends the Job",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
@@ -287,10 +286,10 @@ class DisturbanceMatrixTest {
             }));
   }
 
-  static Stream<Arguments> told() {
+  static Stream<Arguments> reportedEvents() {
     return Row.table(
         row(
-            "a pull that fails after a failure is told too, once per Job and image",
+            "an image pull failure after a failed attempt is reported once per Job and image",
             () -> {
               TestFleet fleet = applying().failAttempt("n1", "p").settle();
               fleet.waiting("n1", "p", "ImagePullBackOff").pass("nw");
@@ -300,7 +299,7 @@ class DisturbanceMatrixTest {
               assertEquals(0, events(fleet, "Apply").size(), "the same image");
             }),
         row(
-            "a stage that failed for good is told once",
+            "a permanent stage failure is reported once",
             () -> {
               TestFleet fleet = applying().failAttempt("n1", "p").settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").pass("nw");
@@ -311,7 +310,7 @@ class DisturbanceMatrixTest {
               }
             }),
         row(
-            "a Job that was just resumed is not told as one without Pods",
+            "a Job that was just resumed is not reported as having no pods",
             () -> {
               TestFleet fleet = applying().edit("nw", nw().paused()).settle();
               fleet.wait(Duration.ofHours(1)).edit("nw", nw()).settle();
@@ -319,7 +318,6 @@ class DisturbanceMatrixTest {
             }));
   }
 
-  // ---- outcomes
 
   private static void failsAndTimesOut(int exitCode, String reason) {
     TestFleet fleet = applying();
@@ -331,7 +329,7 @@ class DisturbanceMatrixTest {
     timedOut(fleet);
   }
 
-  /// The same Job, the same record, the node at work.
+  /// Asserts that the same Job is still running, with no failure recorded.
   private static void unchanged(TestFleet fleet, String job) {
     assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
     assertEquals(0, fleet.restarts("n1", "nw", P));
@@ -339,7 +337,7 @@ class DisturbanceMatrixTest {
     assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
   }
 
-  /// Erroring with retries left: shown on the package alone.
+  /// Asserts that the package is erroring and being retried, while the node is still in progress.
   private static void retried(TestFleet fleet, int restarts) {
     assertEquals("apply/erroring", fleet.at("n1", "nw", P));
     assertEquals(restarts, fleet.restarts("n1", "nw", P));

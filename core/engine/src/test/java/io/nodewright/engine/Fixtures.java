@@ -25,7 +25,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Healthy things to start a test from: each thing that a test sets matters.
+/// Builders for nodes, packages and NodeWrights. They are healthy by default, so a test sets only
+/// what it depends on.
 public final class Fixtures {
 
   public static final Instant START = Instant.parse("2026-03-04T10:00:00Z");

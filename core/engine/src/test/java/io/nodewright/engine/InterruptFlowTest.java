@@ -29,7 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The interrupt itself, merged, failing, and in an uninstall: contract 04 §19 and 02 §9.
+/// Interrupt Jobs: the normal flow, merging the interrupts of several packages, failures, recovery
+/// and uninstalls. In a merged interrupt, one package (the leading package) owns the Job and the
+/// others are `skipped`.
 class InterruptFlowTest {
 
   private static final String A = "a|1.0.0";
@@ -55,7 +57,7 @@ class InterruptFlowTest {
   static Stream<Arguments> flow() {
     return Row.table(
         row(
-            "after config the interrupt Job runs, and its interrupt stays owed meanwhile",
+            "the interrupt Job runs after config, and interruptPending stays set meanwhile",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               assertEquals("interrupt/in_progress", fleet.at("n1", "nw", A));
@@ -65,7 +67,7 @@ class InterruptFlowTest {
               assertEquals(-1, job.allowance());
             }),
         row(
-            "its end clears what is owed",
+            "a completed interrupt clears interruptPending",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a")).complete("n1", "a");
               fleet.pass("nw");
@@ -76,7 +78,7 @@ class InterruptFlowTest {
                   fleet.events("InterruptCompleted"));
             }),
         row(
-            "then post-interrupt completes the node, and it is given back",
+            "post-interrupt completes the node, which is then uncordoned",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a")).complete("n1", "a").settle();
               assertEquals("post-interrupt", fleet.running("n1", "a"));
@@ -86,13 +88,13 @@ class InterruptFlowTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "the second pass after the end writes nothing",
+            "a reconcile after completion writes nothing",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"), services("b", "cron")).runToTheEnd();
               assertTrue(fleet.pass("nw").quiet());
             }),
         row(
-            "the start is told once, with the Job's name",
+            "the start of an interrupt is reported once, with the Job's name",
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"), services("b", "cron"));
               fleet.settleUntil(() -> !fleet.events("InterruptStarted").isEmpty());
@@ -114,7 +116,7 @@ class InterruptFlowTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "an edit of the services alone touches no Job",
+            "editing only the service list does not replace the Job",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"));
               String before = fleet.job("n1", "a").orElseThrow().uid();
@@ -122,7 +124,7 @@ class InterruptFlowTest {
               assertEquals(before, fleet.job("n1", "a").orElseThrow().uid());
             }),
         row(
-            "the allowance is fixed with the Job",
+            "a service interrupt Job records its restart allowance",
             () ->
                 assertEquals(
                     3,
@@ -131,7 +133,7 @@ class InterruptFlowTest {
                         .orElseThrow()
                         .restartAllowance())),
         row(
-            "a pause suspends the interrupt, and the end of the pause resumes it",
+            "pausing suspends the interrupt Job and unpausing resumes it",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet.edit("nw", aNodeWright("nw").with(reboot("a")).paused()).settle();
@@ -141,7 +143,7 @@ class InterruptFlowTest {
               assertFalse(fleet.job("n1", "a").orElseThrow().suspended());
             }),
         row(
-            "after a pause the node is made quiet again before the interrupt goes on",
+            "after a pause the node is drained again before the interrupt resumes",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet.edit("nw", aNodeWright("nw").with(reboot("a")).paused()).settle();
@@ -157,14 +159,14 @@ class InterruptFlowTest {
               assertFalse(fleet.job("n1", "a").orElseThrow().suspended());
             }),
         row(
-            "nothing begins beside an interrupt that goes on after a pause, and it waits for others",
+            "no other stage starts while a resumed interrupt is running",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet
                   .edit(
                       "nw",
                       aNodeWright("nw").with(reboot("a")).with(aPackage("b", "1.0.0")).paused())
-                  .settle(); // with its ConfigMap
+                  .settle(); // creates the ConfigMap of b
               fleet.edit("nw", aNodeWright("nw").with(reboot("a")).with(aPackage("b", "1.0.0")));
               fleet.settle();
               assertFalse(fleet.job("n1", "a").orElseThrow().suspended());
@@ -177,7 +179,7 @@ class InterruptFlowTest {
   static Stream<Arguments> merging() {
     return Row.table(
         row(
-            "one Job for both; the other one is skipped in the same write",
+            "two service interrupts share one Job, and the second package is skipped",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               assertEquals("interrupt/in_progress", fleet.at("n1", "nw", A));
@@ -188,7 +190,7 @@ class InterruptFlowTest {
               assertEquals(1, fleet.jobs().stream().filter(job -> job.unfinished()).count());
             }),
         row(
-            "skipped stands at the interrupt alone, from the first stage to the last",
+            "only the interrupt stage is ever skipped",
             () -> {
               TestFleet fleet = fleet(services("a", "cron"), services("b", "containerd"));
               SortedSet<String> seen = new TreeSet<>();
@@ -207,7 +209,7 @@ class InterruptFlowTest {
                   seen.stream().filter(at -> at.endsWith("/skipped")).toList());
             }),
         row(
-            "both have it behind them, and each runs its own post-interrupt",
+            "after a shared interrupt each package runs its own post-interrupt",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               fleet.complete("n1", "a").settle();
@@ -215,7 +217,7 @@ class InterruptFlowTest {
               assertEquals("post-interrupt", fleet.running("n1", "b"));
             }),
         row(
-            "one reboot for a reboot and a service",
+            "a reboot also covers a service interrupt",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), reboot("b"));
               assertEquals("interrupt/skipped", fleet.at("n1", "nw", A));
@@ -224,7 +226,7 @@ class InterruptFlowTest {
                   fleet.interruptJob("n1", "b").orElseThrow().interrupt());
             }),
         row(
-            "what is merged for one node does not change the spec",
+            "merging interrupts does not modify the spec",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               assertEquals(
@@ -232,7 +234,7 @@ class InterruptFlowTest {
                   fleet.nodeWright("nw").spec().packages().values().iterator().next().interrupt());
             }),
         row(
-            "a dependent is not part of it and has its own later",
+            "a dependent package is not merged and gets its own interrupt later",
             () -> {
               TestFleet fleet =
                   atInterrupt(reboot("a"), services("c", "cron").dependsOn("a", "1.0.0"));
@@ -245,7 +247,7 @@ class InterruptFlowTest {
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", "c|1.0.0"));
             }),
         row(
-            "another NodeWright's Job ends first",
+            "an interrupt waits for another NodeWright's Job to finish",
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"));
               fleet.foreignJob("n1", "other").settle();
@@ -255,7 +257,7 @@ class InterruptFlowTest {
               assertEquals("interrupt", fleet.running("n1", "a"));
             }),
         row(
-            "before the interrupt is recorded, the pods of the node are listed anew",
+            "the node's pods are listed again before the interrupt is recorded",
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"));
               fleet.pods().add(aPod("done").finished());
@@ -297,7 +299,7 @@ class InterruptFlowTest {
               assertEquals("config", fleet.running("n1", "d"));
             }),
         row(
-            "the interrupt waits for the running Job of a package without one",
+            "an interrupt waits for the running Job of a package that has no interrupt",
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"), aPackage("d", "1.0.0")).settle();
               assertEquals("apply", fleet.running("n1", "d"));
@@ -308,7 +310,7 @@ class InterruptFlowTest {
   static Stream<Arguments> stragglers() {
     return Row.table(
         row(
-            "a member that is not as far is waited for",
+            "a shared interrupt waits for a package that is still in an earlier stage",
             () -> {
               TestFleet fleet = fleet(reboot("a"), services("b", "cron")).settle();
               fleet.complete("n1", "a").settle().complete("n1", "a").settle();
@@ -318,7 +320,7 @@ class InterruptFlowTest {
               assertEquals("WAITS_FOR_INTERRUPT", fleet.verdict("n1", "a"));
             }),
         row(
-            "also while it fails and is retried",
+            "a shared interrupt waits for a package that is being retried",
             () -> {
               TestFleet fleet = fleet(reboot("a"), services("b", "cron")).settle();
               fleet.complete("n1", "a").settle().complete("n1", "a");
@@ -326,7 +328,7 @@ class InterruptFlowTest {
               assertEquals("none", fleet.running("n1", "a"));
             }),
         row(
-            "one that failed for good is not",
+            "a shared interrupt does not wait for a package that has failed permanently",
             () -> {
               TestFleet fleet = fleet(reboot("a"), services("b", "cron")).settle();
               fleet.complete("n1", "a").settle().complete("n1", "a").settle();
@@ -335,7 +337,7 @@ class InterruptFlowTest {
               assertEquals("apply/erroring", fleet.at("n1", "nw", B));
             }),
         row(
-            "serial: a package that waits for its interrupt leaves its turn to others",
+            "with serial, a package that waits for a shared interrupt lets the others run",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -353,7 +355,7 @@ class InterruptFlowTest {
   static Stream<Arguments> failing() {
     return Row.table(
         row(
-            "at the fourth failed run the Job is ended, once, and both are told",
+            "the fourth failed run ends the Job and emits an event on the node and the NodeWright",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "gone.service"));
               fleet.interruptPod("n1", "a", 3, BACK_OFF, "Unit gone.service not found");
@@ -373,7 +375,7 @@ class InterruptFlowTest {
               assertTrue(fleet.message("n1", "a").contains("Unit gone.service not found"));
             }),
         row(
-            "before that it shows on the package alone",
+            "while restarts remain, the package is erroring but the node is not",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.interruptPod("n1", "a", 2, BACK_OFF, "no").settle();
@@ -383,7 +385,7 @@ class InterruptFlowTest {
               assertTrue(fleet.job("n1", "a").isPresent());
             }),
         row(
-            "a failing reboot is bounded by its deadline alone",
+            "a failing reboot is limited only by its deadline",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet.interruptPod("n1", "a", 40, BACK_OFF, "still up").settle();
@@ -391,7 +393,7 @@ class InterruptFlowTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "its deadline makes the node err",
+            "an interrupt that reaches its deadline makes the node erroring",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a").stageTimeout(Duration.ofMinutes(20)));
               assertEquals(
@@ -406,7 +408,7 @@ class InterruptFlowTest {
               assertEquals("cordoned by nw", fleet.cordon("n1"));
             }),
         row(
-            "a Job that cannot end since its node never comes back counts as failed after two minutes",
+            "a Job that cannot terminate because its node is unreachable counts as failed after two minutes",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a")).failing("n1", "a").settle();
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
@@ -428,7 +430,7 @@ class InterruptFlowTest {
                   fleet.verdictOf("n1", "a").orElseThrow().remedy());
             }),
         row(
-            "deleted by hand the failed Job comes back with a full budget",
+            "deleting the failed Job retries the interrupt",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.interruptPod("n1", "a", 3, BACK_OFF, "no").settle();
@@ -438,7 +440,7 @@ class InterruptFlowTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "while the host failed for good the others stay skipped, and its retry satisfies them",
+            "other packages stay skipped while the leading package has failed, and its retry covers them",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"), services("b", "y"));
               fleet.interruptPod("n1", "a", 3, BACK_OFF, "no").settle();
@@ -450,7 +452,7 @@ class InterruptFlowTest {
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", B));
             }),
         row(
-            "in a deletion, too, and what goes on from there is said",
+            "a failed shared interrupt also holds a deletion, and the wait reason gives the remedy",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"), going("b"));
               fleet.interruptPod("n1", "a", 3, BACK_OFF, "Unit x not found").settle();
@@ -467,7 +469,7 @@ class InterruptFlowTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "on a node whose record cannot be read nothing is judged",
+            "the restart limit is not enforced while the node's state is unreadable",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               NodeState before = fleet.view("n1").record("nw").state();
@@ -479,7 +481,7 @@ class InterruptFlowTest {
               assertFalse(fleet.job("n1", "a").isPresent());
             }),
         row(
-            "a version bumped meanwhile ends the Job and starts the upgrade under the same cordon",
+            "a new version ends the interrupt Job and starts the upgrade without uncordoning",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.interruptPod("n1", "a", 1, BACK_OFF, "no").settle();
@@ -494,7 +496,7 @@ class InterruptFlowTest {
   static Stream<Arguments> podsThatDoNotStart() {
     return Row.table(
         row(
-            "an image of the interrupt that cannot be pulled is told once, and its verdict says so",
+            "an image pull failure is reported once and shown as the wait reason",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet.interruptPod("n1", "a", 0, notStarted("ImagePullBackOff"), "").pass("nw");
@@ -506,19 +508,19 @@ class InterruptFlowTest {
               assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
               assertEquals("interrupt reboot cannot start: " + cause, fleet.message("n1", "a"));
-              assertTrue(fleet.settle().pass("nw").quiet(), "told once");
+              assertTrue(fleet.settle().pass("nw").quiet(), "reported only once");
             }),
         row(
-            "so is one of the interrupt after an uninstall",
+            "an image pull failure of an uninstall interrupt is reported once",
             () -> {
               TestFleet fleet = uninstalled();
               fleet.interruptPod("n1", "a", 0, notStarted("ErrImageNeverPull"), "").pass("nw");
               assertEquals(1, fleet.events("Apply").size());
               assertEquals("uninstall-interrupt/erroring", fleet.at("n1", "nw", A));
-              assertTrue(fleet.settle().pass("nw").quiet(), "told once");
+              assertTrue(fleet.settle().pass("nw").quiet(), "reported only once");
             }),
         row(
-            "after a failure the verdict counts that, too",
+            "the wait reason for a pull failure includes earlier restarts",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.interruptPod("n1", "a", 1, BACK_OFF, "no").settle();
@@ -529,7 +531,7 @@ class InterruptFlowTest {
                   fleet.message("n1", "a"));
             }),
         row(
-            "DM a container of the interrupt that is not created for a minute is told once, on both",
+            "a container that is not created within a minute is reported once, on the node and the NodeWright",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.interruptPod("n1", "a", 0, notStarted("CreateContainerError"), "").settle();
@@ -537,10 +539,10 @@ class InterruptFlowTest {
               fleet.wait(Duration.ofSeconds(61)).pass("nw");
               assertEquals(2, fleet.events("ContainerNotStarted").size());
               assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
-              assertTrue(fleet.settle().pass("nw").quiet(), "told once");
+              assertTrue(fleet.settle().pass("nw").quiet(), "reported only once");
             }),
         row(
-            "DM an interrupt whose Pod the API server refuses is told once, on both",
+            "a pod that the API server rejects is reported once, on the node and the NodeWright",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.wait(Duration.ofSeconds(119)).pass("nw");
@@ -548,14 +550,14 @@ class InterruptFlowTest {
               fleet.wait(Duration.ofSeconds(2)).pass("nw");
               assertEquals(2, fleet.events("PodRejected").size());
               assertEquals("interrupt/in_progress", fleet.at("n1", "nw", A));
-              assertTrue(fleet.settle().pass("nw").quiet(), "told once");
+              assertTrue(fleet.settle().pass("nw").quiet(), "reported only once");
             }));
   }
 
   static Stream<Arguments> repairs() {
     return Row.table(
         row(
-            "the host leaves the spec: its Job goes and another hosts",
+            "if the leading package is removed, another package takes over the interrupt",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               fleet.edit("nw", aNodeWright("nw").with(services("b", "containerd"))).settle();
@@ -566,7 +568,7 @@ class InterruptFlowTest {
                   fleet.interruptJob("n1", "b").orElseThrow().interrupt().services());
             }),
         row(
-            "killed between the record and the mark, the Job is only marked",
+            "after a crash between recording the result and annotating the Job, the interrupt is not repeated",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               fleet.complete("n1", "a");
@@ -578,7 +580,7 @@ class InterruptFlowTest {
               assertFalse(fleet.at("n1", "nw", A).startsWith("interrupt/in_progress"));
             }),
         row(
-            "a sibling that was left skipped is promoted by the Job that covered it",
+            "a package that was left skipped is completed by the Job that covered it",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               fleet.complete("n1", "a");
@@ -588,7 +590,7 @@ class InterruptFlowTest {
               assertEquals("interrupt/complete", fleet.at("n1", "nw", B));
             }),
         row(
-            "and without any Job the skipped ones choose a host among themselves",
+            "if all packages are skipped and no Job exists, one of them leads a new interrupt",
             () -> {
               TestFleet fleet = fleet(services("a", "cron"), services("b", "x"));
               fleet
@@ -609,7 +611,7 @@ class InterruptFlowTest {
               assertEquals("interrupt", fleet.settle().running("n1", "a"));
             }),
         row(
-            "an interrupt that left the spec is over when no Job stands for it",
+            "an interrupt that was removed from the spec is not retried once its Job is gone",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
               fleet.edit("nw", aNodeWright("nw").with(aPackage("a", "1.0.0")));
@@ -617,7 +619,7 @@ class InterruptFlowTest {
               assertEquals("post-interrupt", fleet.running("n1", "a"));
             }),
         row(
-            "a node that is reset after its own reboot keeps its cordon and gives it back",
+            "a node that is reset by its own reboot stays cordoned until it completes",
             () -> {
               TestFleet fleet = new TestFleet().settings(Fixtures.reapplying()).nodes("n1");
               fleet.nodeWright(aNodeWright("nw").with(reboot("a"))).settle();
@@ -632,7 +634,7 @@ class InterruptFlowTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "a cordon of a NodeWright that is not there is found, and left alone",
+            "a cordon annotation of a missing NodeWright is detected and left alone",
             () -> {
               TestFleet fleet = fleet(aPackage("a", "1.0.0")).cordonOf("n1", "ghost", true);
               fleet.runToTheEnd();
@@ -644,7 +646,7 @@ class InterruptFlowTest {
                       .toList());
             }),
         row(
-            "an interrupt waits for a Pod of another package whose Job was taken away",
+            "an interrupt waits for another package's pod whose Job was deleted",
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"), aPackage("d", "1.0.0")).settle();
               fleet.loseJob("n1", "d").settle();
@@ -654,7 +656,7 @@ class InterruptFlowTest {
               assertEquals("interrupt", fleet.running("n1", "a"));
             }),
         row(
-            "an interrupt whose Job was taken away runs again when its Pod has gone",
+            "an interrupt whose Job was deleted runs again once its pod is gone",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "x"));
               fleet.loseJob("n1", "a").settle();
@@ -664,7 +666,7 @@ class InterruptFlowTest {
               assertEquals(2, fleet.interruptJob("n1", "a").orElseThrow().covers().size());
             }),
         row(
-            "killed between the record and the Job, the Job is created with all members",
+            "after a crash between recording the stage and creating the Job, the Job covers every package",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "x"));
               fleet.deleteJob("nw-interrupt-service-n1").settle();
@@ -676,7 +678,7 @@ class InterruptFlowTest {
   static Stream<Arguments> config() {
     return Row.table(
         row(
-            "a changed key with a service: cordon, drain, config, restart, post-interrupt",
+            "changing a key with a service interrupt cordons, drains, and runs config, interrupt and post-interrupt",
             () -> {
               TestFleet fleet = configured("1").runToTheEnd();
               fleet.pods().add(aPod("web"));
@@ -695,7 +697,7 @@ class InterruptFlowTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "a key that matches nothing: config only, no cordon, no drain",
+            "changing a key without an interrupt runs only config, with no cordon or drain",
             () -> {
               TestFleet fleet = configured("1").runToTheEnd();
               fleet.pods().add(aPod("web"));
@@ -716,7 +718,7 @@ class InterruptFlowTest {
               assertEquals("config/complete", fleet.at("n1", "nw", A));
             }),
         row(
-            "a change while one fails at config and another is at its interrupt resets both",
+            "a change restarts config both on a failing node and on one that is in its interrupt",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -740,7 +742,7 @@ class InterruptFlowTest {
               assertEquals("config", fleet.running("n2", "a"));
             }),
         row(
-            "an own interrupt that is pending wins over the key's",
+            "a pending package reboot takes precedence over a changed key's service interrupt",
             () -> {
               Fixtures.PackageBuilder before =
                   reboot("a").config("k", "1").onChange("k", Interrupt.Type.SERVICE, "x");
@@ -766,7 +768,7 @@ class InterruptFlowTest {
   static Stream<Arguments> uninstalling() {
     return Row.table(
         row(
-            "the record enters the uninstall at once, its Job waits for a quiet node",
+            "the uninstall is recorded immediately, but its Job waits for the drain",
             () -> {
               TestFleet fleet = removable(false).runToTheEnd();
               fleet.pods().add(aPod("web"));
@@ -779,7 +781,7 @@ class InterruptFlowTest {
               assertEquals("uninstall", fleet.settle().running("n1", "a"));
             }),
         row(
-            "after it comes the interrupt",
+            "the interrupt follows the uninstall",
             () -> {
               TestFleet fleet = uninstalled();
               assertEquals("uninstall-interrupt/in_progress", fleet.at("n1", "nw", A));
@@ -787,7 +789,7 @@ class InterruptFlowTest {
               assertTrue(fleet.condition("nw", "UninstallInProgress").isPresent());
             }),
         row(
-            "then the record goes and the node is given back",
+            "after the interrupt the record is removed and the node is uncordoned",
             () -> {
               TestFleet fleet = uninstalled().complete("n1", "a");
               fleet.pass("nw");
@@ -798,7 +800,7 @@ class InterruptFlowTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "it cannot be cancelled: it runs to its end, then the package is installed again",
+            "an uninstall interrupt cannot be cancelled; the package is reinstalled after it",
             () -> {
               TestFleet fleet = uninstalled();
               fleet.edit("nw", removing(false)).settle();
@@ -808,7 +810,7 @@ class InterruptFlowTest {
               assertEquals("apply", fleet.running("n1", "a"));
             }),
         row(
-            "its interrupt leaves the spec before the Job exists: the record goes",
+            "if the interrupt is removed from the spec before its Job exists, the record is removed",
             () -> {
               TestFleet fleet = removable(true);
               fleet.entry("n1", "nw", A, Stage.UNINSTALL_INTERRUPT, StageState.IN_PROGRESS);
@@ -852,7 +854,7 @@ class InterruptFlowTest {
               assertEquals("none", fleet.at("n1", "nw", B));
             }),
         row(
-            "an interrupt whose Job is lost in a deletion runs again for a package that goes",
+            "during a deletion, a lost interrupt Job runs again for a package that will be uninstalled",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), going("b"));
               assertEquals("interrupt/skipped", fleet.at("n1", "nw", B));
@@ -864,7 +866,7 @@ class InterruptFlowTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "so does one that failed, once its Job is gone; a package that stays gets none",
+            "during a deletion, a failed interrupt runs again only for the packages that will be uninstalled",
             () -> {
               TestFleet fleet = atInterrupt(going("b"), services("c", "x"));
               fleet
@@ -878,7 +880,7 @@ class InterruptFlowTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "a stage whose Job is lost in a deletion gets its quiet node",
+            "during a deletion, the node is cordoned again before a lost stage Job is recreated",
             () -> {
               TestFleet fleet = fleet(going("b")).settle();
               fleet.cordon("n1", false);
@@ -888,7 +890,7 @@ class InterruptFlowTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "a deletion uninstalls with drain and interrupt, then gives the node back",
+            "a deletion drains, uninstalls, interrupts and then uncordons",
             () -> {
               TestFleet fleet = removable(false).runToTheEnd().delete("nw").settle();
               assertEquals("uninstall", fleet.running("n1", "a"));
@@ -922,8 +924,8 @@ class InterruptFlowTest {
     return new TestFleet().nodes("n1").nodeWright(nodeWright);
   }
 
-  /// The first package, and all that owe an interrupt beside it, have configured; nobody has
-  /// decided on that yet.
+  /// Completes apply and config for each package that has an interrupt and no dependencies. The
+  /// next reconcile is the first that can start the interrupt.
   private static TestFleet readyForInterrupt(Fixtures.PackageBuilder... packages) {
     TestFleet fleet = fleet(packages).settle();
     for (int stage = 0; stage < 2; stage++) {

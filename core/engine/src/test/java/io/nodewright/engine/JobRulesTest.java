@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What the end, the failure and the loss of Jobs mean: contract 03 §22, rows that need no
-/// interrupt and no config gate.
+/// How the engine handles stage Jobs that complete, fail or disappear. Interrupts and config
+/// changes are tested elsewhere.
 class JobRulesTest {
 
   private static final String P = "p|1.0.0";
@@ -45,7 +45,7 @@ class JobRulesTest {
   static Stream<Arguments> processing() {
     return Row.table(
         row(
-            "the same stage is created once",
+            "a stage's Job is created only once",
             () -> {
               TestFleet fleet = one().settle();
               assertTrue(fleet.pass("nw").quiet());
@@ -60,7 +60,7 @@ class JobRulesTest {
               assertTrue(fleet.jobs().getFirst().processed());
             }),
         row(
-            "a processed Job goes when its stage is to run again",
+            "a processed Job is deleted when its stage must run again",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.entry("n1", "nw", P, Stage.APPLY, StageState.IN_PROGRESS).pass("nw");
@@ -69,7 +69,7 @@ class JobRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "it goes before the record moves, since without its marker it would tell of this run",
+            "old Jobs are deleted before a rerun is recorded, so that their results are not mistaken for new ones",
             () -> {
               TestFleet fleet = one().runToTheEnd().record("n1", "nw", NodeState.EMPTY);
               fleet.deletionsTakeTime().pass("nw");
@@ -80,14 +80,14 @@ class JobRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "beside a timed-out Job nothing is created",
+            "no Job is created while a timed-out one exists",
             () -> {
               TestFleet fleet = failed(one().settle());
               assertTrue(fleet.wait(Duration.ofHours(1)).pass("nw").quiet());
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
-            "a name that belongs to somebody else blocks the node",
+            "a Job name that is taken by another owner blocks the node",
             () -> {
               TestFleet fleet = one().settle();
               JobFacts job = fleet.jobs().getFirst();
@@ -97,7 +97,7 @@ class JobRulesTest {
               assertEquals("NAME_TAKEN", fleet.verdict("n1", ""));
             }),
         row(
-            "the name is looked at again, and the node goes on once it is free",
+            "a taken name is checked again, and the node continues once it is free",
             () -> {
               TestFleet fleet = one().settle();
               JobFacts job = fleet.jobs().getFirst();
@@ -112,7 +112,7 @@ class JobRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "a name that nothing needs any more blocks nobody",
+            "a taken name that is no longer needed blocks nothing",
             () -> {
               TestFleet fleet = one().settle();
               JobFacts job = fleet.jobs().getFirst();
@@ -122,10 +122,10 @@ class JobRulesTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "a package's ConfigMap that belongs to somebody else blocks the nodes without it",
+            "a ConfigMap name that is taken by another owner blocks the nodes that need it",
             () -> {
               TestFleet fleet = one();
-              fleet.pass("nw"); // what it kept of the node is worth nothing then
+              fleet.pass("nw"); // caches a plan for the node, which the conflict must invalidate
               fleet.loseConfigMaps();
               fleet.refuse(
                   new JobKey("nw", new PackageRef("p", "1.0.0"), Stage.APPLY, ""),
@@ -137,7 +137,7 @@ class JobRulesTest {
               assertEquals("NAME_TAKEN", fleet.verdict("n1", ""));
             }),
         row(
-            "the record is written before the marker, which comes with the time to live",
+            "the result is recorded on the node before the Job is annotated and given a TTL",
             () -> {
               TestFleet fleet = one().settle().complete("n1", "p");
               fleet.pass("nw");
@@ -148,7 +148,7 @@ class JobRulesTest {
               assertEquals(Duration.ofHours(1), ((Action.MarkJobProcessed) taken.get(mark)).ttl());
             }),
         row(
-            "a failed Job is kept, for a day",
+            "a failed Job is kept for a day",
             () -> {
               TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").pass("nw");
@@ -159,7 +159,7 @@ class JobRulesTest {
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
-            "four refused Pods are no verdict",
+            "four pods rejected by the kubelet do not fail the stage",
             () -> {
               TestFleet fleet = one().settle();
               for (int i = 0; i < 4; i++) {
@@ -170,7 +170,7 @@ class JobRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "without its Pods a failed Job of an erroring stage is a verdict",
+            "a failed Job whose pods are gone fails the stage if it was already erroring",
             () -> {
               TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
               fleet.loseAttempts("n1", "p").failJob("n1", "p", "BackoffLimitExceeded").settle();
@@ -178,7 +178,7 @@ class JobRulesTest {
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
-            "so it is with refused Pods alone, and told once with the attempts that counted",
+            "a failed Job with only rejected pods left fails an erroring stage, and reports the real attempts once",
             () -> {
               TestFleet fleet =
                   one().settle().failAttempt("n1", "p").failAttempt("n1", "p").settle();
@@ -195,14 +195,14 @@ class JobRulesTest {
               assertEquals(Status.ERRORING, fleet.settle().status("n1", "nw"));
             }),
         row(
-            "without its Pods a failed Job of a stage in progress runs again",
+            "a failed Job whose pods are gone is retried if the stage was in progress",
             () -> {
               TestFleet fleet = one().settle().failJob("n1", "p", "BackoffLimitExceeded").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "a completion for an absent entry creates none",
+            "a completed Job does not recreate a missing record",
             () -> {
               TestFleet fleet = one().settle().complete("n1", "p");
               fleet.record("n1", "nw", NodeState.EMPTY);
@@ -210,14 +210,14 @@ class JobRulesTest {
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
-            "a late completion of an uninstall leaves the entry that moved on",
+            "a late uninstall result does not change a record that has moved on",
             () -> {
               TestFleet fleet = uninstalling().settle().complete("n1", "p");
               fleet.entry("n1", "nw", P, Stage.APPLY, StageState.IN_PROGRESS).pass("nw");
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "a second delivery only marks",
+            "a Job whose result is already recorded is only annotated",
             () -> {
               TestFleet fleet = one().settle().complete("n1", "p").settle();
               String apply = fleet.jobNames().getFirst();
@@ -226,7 +226,7 @@ class JobRulesTest {
               assertTrue(fleet.jobs().getFirst().processed());
             }),
         row(
-            "a successful uninstall keeps its Job though the entry is gone",
+            "a successful uninstall keeps its Job although the record is gone",
             () -> {
               TestFleet fleet = uninstalling().runToTheEnd();
               assertTrue(
@@ -245,7 +245,7 @@ class JobRulesTest {
   static Stream<Arguments> attempts() {
     return Row.table(
         row(
-            "of three genuine failures the first and the latest Pod stay",
+            "after three failures only two failed pods are kept",
             () -> {
               TestFleet fleet = one().settle();
               for (int i = 0; i < 3; i++) {
@@ -263,7 +263,7 @@ class JobRulesTest {
               assertEquals(2, fleet.restarts("n1", "nw", P));
             }),
         row(
-            "refused Pods that are still there do not count at the end either",
+            "rejected pods do not count as restarts when apply completes",
             () -> {
               TestFleet fleet = one().settle();
               fleet.attempt("n1", "p", -1, "OutOfcpu", false, false);
@@ -273,7 +273,7 @@ class JobRulesTest {
               assertEquals(0, fleet.restarts("n1", "nw", P));
             }),
         row(
-            "nor at the end of an upgrade",
+            "rejected pods do not count as restarts when an upgrade completes",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0"))).settle();
@@ -297,34 +297,34 @@ class JobRulesTest {
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
             }),
         row(
-            "an unknown container status is none",
+            "an unknown container status is not a failure",
             () -> {
               TestFleet fleet = one().settle();
               fleet.attempt("n1", "p", 255, "ContainerStatusUnknown", false, false).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "a Pod that is killed on request is none",
+            "a deleted pod is not a failure",
             () -> {
               TestFleet fleet = one().settle();
               fleet.attempt("n1", "p", 143, "Error", false, true).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "an attempt over its time is a failure",
+            "an attempt that exceeds its deadline is a failure",
             () -> {
               TestFleet fleet = one().settle();
               fleet.attempt("n1", "p", -1, "DeadlineExceeded", false, false).settle();
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
             }),
         row(
-            "one failed pull is none",
+            "a single failed image pull is not a failure",
             () -> {
               TestFleet fleet = one().settle().waiting("n1", "p", "ErrImagePull").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "a settled pull failure is shown, and told once",
+            "ImagePullBackOff makes the package erroring and is reported once",
             () -> {
               TestFleet fleet = one().settle().waiting("n1", "p", "ImagePullBackOff");
               fleet.pass("nw");
@@ -339,7 +339,7 @@ class JobRulesTest {
   static Stream<Arguments> pausing() {
     return Row.table(
         row(
-            "pause suspends and counts nothing",
+            "pausing suspends the Job without counting a failed attempt",
             () -> {
               TestFleet fleet = one().settle().edit("nw", nw(false).paused()).settle();
               JobFacts job = fleet.job("n1", "p").orElseThrow();
@@ -357,14 +357,14 @@ class JobRulesTest {
               assertTrue(fleet.taken().stream().noneMatch(Action.SuspendJob.class::isInstance));
             }),
         row(
-            "resumed while disabled it stays suspended",
+            "a Job stays suspended if the NodeWright is unpaused but disabled",
             () -> {
               TestFleet fleet = one().settle().edit("nw", nw(false).paused()).settle();
               fleet.edit("nw", nw(false).disabled()).settle();
               assertTrue(fleet.job("n1", "p").orElseThrow().suspended());
             }),
         row(
-            "an edited stageTimeout replaces nothing",
+            "editing stageTimeout does not replace the Job",
             () -> {
               TestFleet fleet = one().settle();
               fleet
@@ -376,7 +376,7 @@ class JobRulesTest {
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
-            "a suspension by hand is lifted",
+            "a manually suspended Job is resumed",
             () -> {
               TestFleet fleet = one().settle();
               fleet.suspend(fleet.jobNames().getFirst(), true).settle();
@@ -387,7 +387,7 @@ class JobRulesTest {
   static Stream<Arguments> losing() {
     return Row.table(
         row(
-            "a deleted node takes its Jobs along without a node write",
+            "the Jobs of a deleted node are deleted without patching the node",
             () -> {
               TestFleet fleet = one().settle().deleteNode("n1");
               fleet.pass("nw");
@@ -395,7 +395,7 @@ class JobRulesTest {
               assertTrue(fleet.taken().stream().noneMatch(Action.PatchNode.class::isInstance));
             }),
         row(
-            "before anything is deleted for it, the node is looked for",
+            "a node's deletion is confirmed by a live read before its Jobs are deleted",
             () -> {
               TestFleet fleet = one().settle().deleteNode("n1");
               fleet.pass("nw");
@@ -403,7 +403,7 @@ class JobRulesTest {
                   0, first(fleet.taken(), Action.ConfirmGone.class), () -> "" + fleet.taken());
             }),
         row(
-            "before a Job goes because of what its node carries, the node is looked at",
+            "the node's state is confirmed by a live read before an outdated Job is deleted",
             () -> {
               TestFleet fleet = one().settle();
               fleet
@@ -414,7 +414,7 @@ class JobRulesTest {
               assertEquals(look + 1, first(fleet.taken(), Action.DeleteJob.class));
             }),
         row(
-            "before the finalizer goes, members that are not seen are looked for",
+            "nodes missing from the cache are confirmed gone before the finalizer is removed",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -440,7 +440,7 @@ class JobRulesTest {
               assertEquals(List.of("p|2.0.0"), fleet.configMaps());
             }),
         row(
-            "a Job deleted by hand is made again, the entry stays",
+            "a manually deleted Job is recreated and the record is kept",
             () -> {
               TestFleet fleet = one().settle();
               fleet.deleteJob(fleet.jobNames().getFirst()).settle();
@@ -448,7 +448,7 @@ class JobRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "while a Pod goes on whose Job was taken away, the stage waits and tells of it",
+            "a stage waits, and says why, while the pod of its deleted Job is running",
             () -> {
               TestFleet fleet = one().settle();
               String name = fleet.jobNames().getFirst();
@@ -463,7 +463,7 @@ class JobRulesTest {
               assertEquals(List.of(name), fleet.jobNames());
             }),
         row(
-            "another package with serial waits for that Pod too",
+            "with serial, other packages also wait for the pod of a deleted Job",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -477,7 +477,7 @@ class JobRulesTest {
               assertEquals("none", fleet.running("n1", "q"));
             }),
         row(
-            "a deletion lets a node go when that Pod has ended, and names it until then",
+            "a deletion waits for the pod of a deleted Job, and names that pod",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -494,7 +494,7 @@ class JobRulesTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "Jobs of an earlier NodeWright of the name go first",
+            "Jobs of an earlier NodeWright with the same name are deleted first",
             () -> {
               TestFleet fleet = one().settle();
               fleet.owner(fleet.jobNames().getFirst(), "uid-before").pass("nw");
@@ -507,7 +507,7 @@ class JobRulesTest {
   static Stream<Arguments> matching() {
     return Row.table(
         row(
-            "resources that a LimitRange has filled in do not count against a spec without any",
+            "resources set by a LimitRange still match a spec that has none",
             () -> {
               JobTemplate wanted = template(new Resources.Unset());
               assertTrue(template(given("500m")).matches(wanted));
@@ -520,7 +520,7 @@ class JobRulesTest {
               assertFalse(template(new Resources.Unset()).matches(template(given("1"))));
             }),
         row(
-            "every image, the env and its order, and the mounted keys count",
+            "a different image, env order or set of mounted keys does not match",
             () -> {
               JobTemplate wanted = templateOf(aPackage("p", "1.0.0").env("A", "1").env("B", "2"));
               assertFalse(
@@ -552,7 +552,6 @@ class JobRulesTest {
     return new Resources.Given(amount, amount, memory, memory);
   }
 
-  // ---- the usual fleets
 
   private static TestFleet one() {
     return new TestFleet().nodes("n1").nodeWright(nw(false));

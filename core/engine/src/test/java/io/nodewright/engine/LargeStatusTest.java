@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Long node names make the status as large as that of 10,000 nodes.
+/// Status truncation. Long node names make the status as large as that of 10,000 nodes.
 class LargeStatusTest {
 
   private static TestFleet fleet(int nodes) {

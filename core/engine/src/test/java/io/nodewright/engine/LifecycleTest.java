@@ -21,7 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The life of a package on a node: contract 02 §9, rows that need no interrupt and no config gate.
+/// A package's lifecycle on a node: install, upgrade, removal, uninstall and failure. Interrupts
+/// and config changes are tested elsewhere.
 class LifecycleTest {
 
   private static final String P = "p|1.0.0";
@@ -62,14 +63,14 @@ class LifecycleTest {
               assertEquals("apply/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "then config starts",
+            "config starts after apply",
             () -> {
               TestFleet fleet = one("1.0.0").settle().complete("n1", "p").settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
               assertEquals("config", fleet.running("n1", "p"));
             }),
         row(
-            "and config completes the node and the NodeWright",
+            "config completes the node and the NodeWright",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
@@ -79,7 +80,7 @@ class LifecycleTest {
               assertEquals("1/1", fleet.published("nw").completeNodes());
             }),
         row(
-            "the NodeWright is complete once that is stored of its nodes, and says so once",
+            "the NodeWright completes only after its nodes' status is stored, and reports it once",
             () -> {
               TestFleet fleet = one("1.0.0").settle().complete("n1", "p").settle();
               fleet.complete("n1", "p").pass("nw");
@@ -93,7 +94,7 @@ class LifecycleTest {
                   fleet.events("complete"));
             }),
         row(
-            "an edit of the image alone runs nothing on a done package",
+            "editing env runs nothing for a complete package",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
@@ -110,7 +111,7 @@ class LifecycleTest {
               assertFalse(before.equals(fleet.job("n1", "p").orElseThrow().uid()));
             }),
         row(
-            "a ConfigMap deleted by hand comes back and no stage runs",
+            "a deleted ConfigMap is recreated and no stage runs",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd();
               assertEquals(List.of(P), fleet.configMaps());
@@ -119,7 +120,7 @@ class LifecycleTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "without a node in scope the NodeWright is complete, 0/0",
+            "a NodeWright that selects no node is complete with 0/0",
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw(aPackage("p", "1.0.0"))).settle();
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
@@ -132,14 +133,14 @@ class LifecycleTest {
   static Stream<Arguments> upgrading() {
     return Row.table(
         row(
-            "a higher version upgrades beside the old record",
+            "an upgrade keeps the old version's record while it runs",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("2.0.0")).settle();
               assertEquals("upgrade/in_progress", fleet.at("n1", "nw", P2));
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "when the upgrade completes the old record goes",
+            "a completed upgrade removes the old version's record",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("2.0.0")).settle();
               fleet.complete("n1", "p").pass("nw");
@@ -147,7 +148,7 @@ class LifecycleTest {
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
-            "then config, and done",
+            "config follows the upgrade and completes the package",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("2.0.0")).runToTheEnd();
               assertEquals("config/complete", fleet.at("n1", "nw", P2));
@@ -161,7 +162,7 @@ class LifecycleTest {
               assertEquals(1, fleet.jobs().stream().filter(j -> j.unfinished()).count());
             }),
         row(
-            "a lower version is a first install, the higher record stays",
+            "a lower version is installed from scratch and the higher version's record is kept",
             () -> {
               TestFleet fleet = one("2.0.0").runToTheEnd().edit("nw", nw("1.0.0")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -171,7 +172,7 @@ class LifecycleTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "back to the higher version is an upgrade that clears the lower record",
+            "returning to the higher version is an upgrade that removes the lower version's record",
             () -> {
               TestFleet fleet = one("2.0.0").runToTheEnd();
               fleet.edit("nw", nw("1.0.0")).runToTheEnd().edit("nw", nw("2.0.0")).settle();
@@ -180,7 +181,7 @@ class LifecycleTest {
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
-            "a lower version after a finished uninstall is a plain first install",
+            "a lower version after a finished uninstall is a fresh install",
             () -> {
               TestFleet fleet = one("2.0.0", true, false).runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "2.0.0").uninstall(true, true))).runToTheEnd();
@@ -189,7 +190,7 @@ class LifecycleTest {
               assertEquals("none", fleet.at("n1", "nw", P2));
             }),
         row(
-            "an equal version spelled otherwise is a first install",
+            "an equal version that is spelled differently is a fresh install",
             () -> {
               TestFleet fleet = one("1.0").runToTheEnd().edit("nw", nw("1.0.0")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -209,7 +210,7 @@ class LifecycleTest {
               assertEquals(List.of(), fleet.configMaps());
             }),
         row(
-            "added again at the same version it is done at once",
+            "a package that is added again at the same version is complete immediately",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", aNodeWright("nw")).settle();
               fleet.edit("nw", nw("1.0.0")).settle();
@@ -217,7 +218,7 @@ class LifecycleTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "removed while it runs: the Job goes, the record stays",
+            "removing a running package deletes its Job and keeps its record",
             () -> {
               TestFleet fleet = one("1.0.0").settle().edit("nw", aNodeWright("nw")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -229,7 +230,7 @@ class LifecycleTest {
   static Stream<Arguments> uninstalling() {
     return Row.table(
         row(
-            "apply: true starts the uninstall with the whole package",
+            "uninstall.apply starts an uninstall Job with the package's config and env",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1");
               fleet.nodeWright(nw(configured().uninstall(true, false))).runToTheEnd();
@@ -240,7 +241,7 @@ class LifecycleTest {
               assertEquals(1, job.spec().env().size());
             }),
         row(
-            "when it completes the record goes and the node is complete",
+            "a completed uninstall removes the record and completes the node",
             () -> {
               TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).runToTheEnd();
@@ -248,7 +249,7 @@ class LifecycleTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "a stage in flight ends before the uninstall starts",
+            "a running stage finishes before the uninstall starts",
             () -> {
               TestFleet fleet = one("1.0.0", true, false).settle().complete("n1", "p").settle();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).settle();
@@ -265,33 +266,33 @@ class LifecycleTest {
               assertEquals("uninstall", fleet.running("n1", "p"));
             }),
         row(
-            "a cancel ends the uninstall Job, then installs anew",
+            "cancelling an uninstall deletes its Job and then reinstalls the package",
             () -> {
               TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).settle();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false)));
               fleet.pass("nw");
-              assertEquals("uninstall/in_progress", fleet.at("n1", "nw", P), "the Job goes first");
+              assertEquals("uninstall/in_progress", fleet.at("n1", "nw", P), "the Job is deleted first");
               fleet.settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "with apply: true and nothing recorded it is skipped",
+            "uninstall.apply skips a package that is not installed",
             () -> {
               TestFleet fleet = one("1.0.0", true, true).settle();
               assertEquals("none", fleet.at("n1", "nw", P));
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "apply: false installs it again",
+            "unsetting uninstall.apply installs the package",
             () -> {
               TestFleet fleet = one("1.0.0", true, true).settle();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false))).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "a done dependent stays done while its dependency is uninstalled",
+            "a complete dependent stays complete while its dependency is uninstalled",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(ab(false)).runToTheEnd();
               fleet.edit("nw", ab(true)).settle();
@@ -300,7 +301,7 @@ class LifecycleTest {
               assertTrue(fleet.condition("nw", "Blocked").isEmpty());
             }),
         row(
-            "a dependent that has work left is blocked",
+            "an incomplete dependent is blocked if its dependency is marked for uninstall",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(ab(true)).settle();
               assertEquals("none", fleet.at("n1", "nw", "b|1.0.0"));
@@ -316,7 +317,7 @@ class LifecycleTest {
   static Stream<Arguments> deleting() {
     return Row.table(
         row(
-            "uninstalls run in reverse order of dependency, then the finalizer goes",
+            "a deletion uninstalls in reverse dependency order and then removes the finalizer",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(bothEnabled()).runToTheEnd();
               fleet.delete("nw").settle();
@@ -329,7 +330,7 @@ class LifecycleTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "only enabled packages are uninstalled, the rest stays recorded",
+            "a deletion uninstalls only packages with uninstall enabled and keeps the other records",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -351,7 +352,7 @@ class LifecycleTest {
               assertFalse(fleet.view("n1").conditionsOf("nw").present());
             }),
         row(
-            "paused with uninstall work: the deletion waits, and says so",
+            "a deletion with a pending uninstall is blocked while paused",
             () -> {
               TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false)).paused());
@@ -363,7 +364,7 @@ class LifecycleTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "disabled with uninstall work: likewise",
+            "a deletion with a pending uninstall is blocked while disabled",
             () -> {
               TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false)).disabled());
@@ -373,7 +374,7 @@ class LifecycleTest {
                   fleet.condition("nw", "DeletionBlocked").orElseThrow().reason());
             }),
         row(
-            "the finalizer stays while a write of this NodeWright may still land on a node",
+            "the finalizer stays while one of this NodeWright's node writes is in flight",
             () -> {
               TestFleet fleet = one("1.0.0").busy("n1", "nw").settle().delete("nw");
               fleet.pass("nw");
@@ -383,13 +384,13 @@ class LifecycleTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "writes of other NodeWrights do not keep it",
+            "another NodeWright's writes do not delay removing the finalizer",
             () -> {
               TestFleet fleet = one("1.0.0").busy("n1", "another").settle().delete("nw").settle();
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "paused with nothing to uninstall: the deletion proceeds",
+            "a paused NodeWright with nothing to uninstall is deleted",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("1.0.0").paused());
               fleet.delete("nw").settle();
@@ -411,7 +412,7 @@ class LifecycleTest {
   static Stream<Arguments> failing() {
     return Row.table(
         row(
-            "a first failed attempt shows on the package, not on the node",
+            "a first failed attempt makes the package erroring but not the node",
             () -> {
               TestFleet fleet = one("1.0.0").settle().failAttempt("n1", "p").settle();
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
@@ -420,7 +421,7 @@ class LifecycleTest {
               assertTrue(fleet.view("n1").conditionsOf("nw").erroring());
             }),
         row(
-            "a retry that succeeds never made the node erroring",
+            "a successful retry completes the stage and keeps the restart count",
             () -> {
               TestFleet fleet = one("1.0.0").settle().failAttempt("n1", "p").settle();
               fleet.complete("n1", "p").pass("nw");
@@ -428,7 +429,7 @@ class LifecycleTest {
               assertEquals(1, fleet.restarts("n1", "nw", P));
             }),
         row(
-            "a spent budget makes the node erroring and keeps the Job",
+            "exhausted retries make the node erroring and keep the Job",
             () -> {
               TestFleet fleet = timedOut(one("1.0.0").settle());
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
@@ -437,13 +438,13 @@ class LifecycleTest {
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
-            "then nothing changes by itself",
+            "a permanent failure is not retried automatically",
             () -> {
               TestFleet fleet = timedOut(one("1.0.0").settle());
               assertTrue(fleet.wait(Duration.ofHours(2)).pass("nw").quiet());
             }),
         row(
-            "a deleted failed Job starts the stage again",
+            "deleting a failed Job starts the stage again",
             () -> {
               TestFleet fleet = timedOut(one("1.0.0").settle());
               fleet.deleteJob(fleet.jobNames().getFirst()).settle();
@@ -460,7 +461,7 @@ class LifecycleTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "an edited stageTimeout does not",
+            "an edited stageTimeout does not clear the failure",
             () -> {
               TestFleet fleet = timedOut(one("1.0.0").settle());
               fleet
@@ -478,7 +479,7 @@ class LifecycleTest {
               assertEquals(0, fleet.restarts("n1", "nw", P));
             }),
         row(
-            "attempts that the kubelet refused never make it erroring",
+            "pods that the kubelet rejects never make the package erroring",
             () -> {
               TestFleet fleet = one("1.0.0").settle();
               for (int i = 0; i < 4; i++) {
@@ -490,7 +491,7 @@ class LifecycleTest {
               assertFalse(before.equals(fleet.job("n1", "p").orElseThrow().uid()));
             }),
         row(
-            "an attempt over its time counts like a failure",
+            "an attempt that exceeds its deadline counts as a failure",
             () -> {
               TestFleet fleet = one("1.0.0").settle();
               fleet.attempt("n1", "p", -1, "DeadlineExceeded", false, false).settle();
@@ -503,7 +504,7 @@ class LifecycleTest {
   static Stream<Arguments> holding() {
     return Row.table(
         row(
-            "serial: one package at a time on a node",
+            "serial runs one package at a time on a node",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -519,7 +520,7 @@ class LifecycleTest {
               assertEquals("none", fleet.running("n1", "b"));
               assertEquals("WAITS_FOR_SERIAL_TURN", fleet.verdict("n1", "b"));
               fleet.complete("n1", "a").settle();
-              assertEquals("config", fleet.running("n1", "a"), "what has begun goes first");
+              assertEquals("config", fleet.running("n1", "a"), "a started package keeps its turn");
               fleet.complete("n1", "a").settle();
               assertEquals("apply", fleet.running("n1", "b"));
               fleet.runToTheEnd();
@@ -534,7 +535,7 @@ class LifecycleTest {
               assertEquals(Status.PAUSED, fleet.status("n1", "nw"));
             }),
         row(
-            "resume un-suspends it",
+            "unpausing resumes the Job",
             () -> {
               TestFleet fleet = one("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
               fleet.edit("nw", nw("1.0.0")).settle();
@@ -542,7 +543,7 @@ class LifecycleTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "what was edited meanwhile is never resumed",
+            "a Job whose package was edited during a pause is replaced, not resumed",
             () -> {
               TestFleet fleet = one("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
               String before = fleet.job("n1", "p").orElseThrow().uid();
@@ -562,7 +563,7 @@ class LifecycleTest {
               assertEquals(Status.DISABLED, fleet.status("n1", "nw"));
             }),
         row(
-            "Jobs stay suspended until both annotations are gone",
+            "Jobs stay suspended until both the pause and disable annotations are removed",
             () -> {
               TestFleet fleet =
                   one("1.0.0").settle().edit("nw", nw("1.0.0").paused().disabled()).settle();
@@ -572,7 +573,7 @@ class LifecycleTest {
               assertFalse(fleet.job("n1", "p").orElseThrow().suspended());
             }),
         row(
-            "a node that is ignored in mid-run records its Job and starts nothing",
+            "a node that is ignored during a stage records its result and starts nothing more",
             () -> {
               TestFleet fleet = one("1.0.0").settle().ignore("n1", true).settle();
               fleet.complete("n1", "p").settle();
@@ -583,7 +584,7 @@ class LifecycleTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "an unreadable record affects its node alone",
+            "an unreadable record affects only its node",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1.0.0")).settle();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).runToTheEndOf("n2");
@@ -594,7 +595,7 @@ class LifecycleTest {
                   fleet.condition("nw", "NodeStateMalformed").orElseThrow().message());
             }),
         row(
-            "repaired, the node goes on",
+            "a node continues once its record is repaired",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1.0.0")).settle();
               NodeState good = fleet.view("n1").record("nw").state();
@@ -608,7 +609,7 @@ class LifecycleTest {
   static Stream<Arguments> nodesComeAndGo() {
     return Row.table(
         row(
-            "a node that leaves the selector ends its Job and keeps its record",
+            "a deselected node finishes its Job and keeps its record",
             () -> {
               TestFleet fleet = labelled().settle().relabel("n1", "gpu", "no").settle();
               assertEquals("apply", fleet.running("n1", "p"));
@@ -620,7 +621,7 @@ class LifecycleTest {
               assertFalse(fleet.published("nw").nodePriority().containsKey("n1"));
             }),
         row(
-            "what a pause suspended goes on where the node left meanwhile, and the node is let go",
+            "a suspended Job on a deselected node is resumed, and the node is then released",
             () -> {
               TestFleet fleet = labelled().settle();
               String job = fleet.job("n1", "p").orElseThrow().name();
@@ -631,7 +632,7 @@ class LifecycleTest {
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").statusText());
             }),
         row(
-            "a record that cannot be read stays on a node that left, and holds nothing else",
+            "an unreadable record on a deselected node is kept and does not block deletion",
             () -> {
               TestFleet fleet = labelled().runToTheEnd();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).settle();
@@ -642,14 +643,14 @@ class LifecycleTest {
               assertTrue(fleet.view("n1").record("nw").state() instanceof NodeState.Unreadable);
             }),
         row(
-            "back in the selector it goes on where it was",
+            "a node that is selected again continues where it stopped",
             () -> {
               TestFleet fleet = labelled().settle().relabel("n1", "gpu", "no").settle();
               fleet.complete("n1", "p").settle().relabel("n1", "gpu", "yes").settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "a node that is deleted takes its Jobs along",
+            "the Jobs of a deleted node are deleted",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1.0.0")).settle();
               fleet.deleteNode("n1").settle();
@@ -659,7 +660,7 @@ class LifecycleTest {
               assertEquals(Status.COMPLETE, fleet.status("n2", "nw"));
             }),
         row(
-            "a node re-created under its name starts fresh",
+            "a node that is recreated with the same name starts from the beginning",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd().deleteNode("n1").nodes("n1").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -686,7 +687,7 @@ class LifecycleTest {
   static Stream<Arguments> restarting() {
     return Row.table(
         row(
-            "stopped between record and marker: the Job is only marked",
+            "after a crash between recording the result and annotating the Job, the Job is only annotated",
             () -> {
               TestFleet fleet = one("1.0.0").runToTheEnd();
               NodeState before = fleet.view("n1").record("nw").state();
@@ -695,7 +696,7 @@ class LifecycleTest {
               assertTrue(fleet.jobs().stream().allMatch(job -> job.processed()));
             }),
         row(
-            "stopped between record and Job: the Job is created, the record stays",
+            "after a crash between recording the stage and creating the Job, the Job is created",
             () -> {
               TestFleet fleet = one("1.0.0").settle();
               NodeState before = fleet.view("n1").record("nw").state();
@@ -704,7 +705,7 @@ class LifecycleTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "a leftover counts for nothing",
+            "a failed record of a package that is not in the spec is ignored",
             () -> {
               TestFleet fleet = one("1.0.0").settle();
               fleet.entry("n1", "nw", "q|9.9.9", Stage.APPLY, StageState.ERRORING).runToTheEnd();
@@ -714,7 +715,6 @@ class LifecycleTest {
             }));
   }
 
-  // ---- the usual fleets
 
   static Fixtures.NodeWrightBuilder nw(String version) {
     return nw(aPackage("p", version));

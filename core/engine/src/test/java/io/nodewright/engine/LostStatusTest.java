@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/// Safeguards that hold although a status is erased, as by a restore.
+/// Rollout safeguards still hold after a status is erased, for example by a restore from backup.
 class LostStatusTest {
 
   private static final Duration SOAK = Duration.ofHours(1);

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Builds a MaintenancePolicy that allows one unavailable node.
+/// Builds a MaintenancePolicy, which by default allows one unavailable node.
 final class MaintenanceBuilder {
   private final String name;
   private LabelSelector selector = LabelSelector.EVERYTHING;
@@ -50,7 +50,7 @@ final class MaintenanceBuilder {
     return this;
   }
 
-  /// A daily window of one hour.
+  /// Sets a daily one-hour maintenance window that first opens at `first`.
   MaintenanceBuilder opening(Instant first) {
     windows =
         List.of(

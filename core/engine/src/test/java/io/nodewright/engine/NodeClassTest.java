@@ -33,7 +33,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// A node gets the plan of its class only where its own would be the same but for its name.
+/// Nodes in the same state share one plan. That plan must equal the one that each node would get on
+/// its own, apart from the node name.
 class NodeClassTest {
 
   @Test
@@ -54,7 +55,7 @@ class NodeClassTest {
   }
 
   @Test
-  @DisplayName("nodes that wait alike are planned once")
+  @DisplayName("nodes that wait for the same reason are planned once")
   void waitingNodes() {
     TestFleet fleet = aFleet();
     fleet.settle();

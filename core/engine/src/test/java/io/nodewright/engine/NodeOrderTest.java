@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// `SKYHOOK_NODE_ORDER` over whole rollouts in which nodes complete, fail, are blocked, come and
-/// go: contract 05 §8.10. And what an admission may never be.
+/// A property test of `SKYHOOK_NODE_ORDER` and batch sizes over random rollouts, in which nodes
+/// complete, fail, are blocked, join and leave.
 class NodeOrderTest {
 
   @Test
@@ -56,7 +56,7 @@ class NodeOrderTest {
             for (String member : memory.pickedAt().keySet()) {
               Integer before = held.get(member);
               if (before == null) {
-                assertEquals(next, memory.orderOf(member), "gapless as handed out, by name");
+                assertEquals(next, memory.orderOf(member), "numbers are assigned by name, without gaps");
                 held.put(member, next++);
               } else {
                 assertEquals(before, memory.orderOf(member), "constant while it is a member");
@@ -69,7 +69,7 @@ class NodeOrderTest {
         });
   }
 
-  /// Nodes end their part, are blocked or freed, leave, join.
+  /// Randomly changes the nodes' outcomes, and may remove or add a node.
   private static void disturb(SortedMap<String, RolloutNode> nodes, Random chance, int pass) {
     for (String name : List.copyOf(nodes.keySet())) {
       switch (chance.nextInt(8)) {

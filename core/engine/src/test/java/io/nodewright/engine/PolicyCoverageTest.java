@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// No serving node gets around a MaintenancePolicy.
+/// A MaintenancePolicy must cover every node that serves workloads, including new, departing and
+/// control-plane nodes.
 class PolicyCoverageTest extends PolicyFleet {
   private static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 

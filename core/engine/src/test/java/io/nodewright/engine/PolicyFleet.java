@@ -11,7 +11,8 @@ import io.nodewright.engine.rollout.Budget;
 import java.time.Duration;
 import java.util.List;
 
-/// Four nodes in two zones, for tests of the policy `p` and the NodeWright `nw`.
+/// A test superclass with four nodes in two zones, for tests of the MaintenancePolicy `p` and the
+/// NodeWright `nw`.
 abstract class PolicyFleet {
   static final Duration HOUR = Duration.ofHours(1);
   static final Duration MINUTE = Duration.ofMinutes(1);

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Policies and their compartments, stops and resets, and the examples of order: contract 05 §5, §7
-/// to §10, §16.8, §16.9, §17.
+/// DeploymentPolicy behaviour: compartment assignment, stopping on failures, batch resets and node
+/// order.
 class PolicyRulesTest {
 
   private static final Thresholds STOPS = new Thresholds(100, 1, 50);
@@ -51,7 +51,7 @@ class PolicyRulesTest {
     CompartmentSpec growing = compartment("us-west", "us-west", new Budget.Count(20), twofold());
     return Row.table(
         row(
-            "the lowest risk wins: fixed, linear, exponential, none",
+            "the safest strategy wins: fixed, then linear, then exponential, then none",
             () -> {
               CompartmentSpec none =
                   compartment("any", "any", new Budget.Count(1), new Strategy.None());
@@ -60,7 +60,7 @@ class PolicyRulesTest {
               assertEquals("us-west", home(none, growing));
             }),
         row(
-            "then the smaller ceiling",
+            "with equal strategies, the smaller budget wins",
             () ->
                 assertEquals(
                     "b",
@@ -68,7 +68,7 @@ class PolicyRulesTest {
                         compartment("a", "a", new Budget.Count(4), linear()),
                         compartment("b", "b", new Budget.Count(2), linear())))),
         row(
-            "then the first name",
+            "with equal strategies and budgets, the first name wins",
             () ->
                 assertEquals(
                     "alpha",
@@ -76,7 +76,7 @@ class PolicyRulesTest {
                         compartment("beta", "beta", new Budget.Count(10), twofold()),
                         compartment("alpha", "alpha", new Budget.Count(10), twofold())))),
         row(
-            "a node that none matches is in the default one",
+            "a node that matches no compartment is in the default one",
             () ->
                 assertEquals(
                     CompartmentSpec.DEFAULT,
@@ -88,7 +88,7 @@ class PolicyRulesTest {
   static Stream<Arguments> stops() {
     return Row.table(
         row(
-            "a failed batch stops a compartment with a threshold",
+            "a failed batch stops a compartment that has a failure threshold",
             () -> {
               TestFleet fleet = fleet(12, fixed(3, STOPS)).settle();
               fail(fleet, "n01");
@@ -97,7 +97,7 @@ class PolicyRulesTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "three of four pass a threshold of 75",
+            "three successes out of four meet a batch threshold of 75 percent",
             () -> {
               TestFleet fleet = fleet(8, fixed(4, new Thresholds(75, 1, 100))).settle();
               fail(fleet, "n01");
@@ -108,7 +108,7 @@ class PolicyRulesTest {
               assertFalse(batch(fleet).lastBatchFailed());
             }),
         row(
-            "a stopped rollout says why and how to go on, and admits nobody",
+            "a stopped rollout reports why and how to resume, and admits no node",
             () -> {
               TestFleet fleet = stopped();
               assertEquals(
@@ -122,7 +122,7 @@ class PolicyRulesTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "another compartment goes on",
+            "a stopped compartment does not stop the others",
             () -> {
               TestFleet fleet = new TestFleet();
               for (int i = 1; i <= 4; i++) {
@@ -142,7 +142,7 @@ class PolicyRulesTest {
               assertEquals(List.of("b2"), fleet.nodesAtWork());
             }),
         row(
-            "a repaired node does not lift the stop",
+            "repairing the failed node does not resume a stopped rollout",
             () -> {
               TestFleet fleet = stopped();
               fleet.jobs().stream()
@@ -154,7 +154,7 @@ class PolicyRulesTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "a version change lifts it",
+            "a version change resumes a stopped rollout",
             () -> {
               TestFleet fleet = stopped().edit("nw", nw("2.0.0")).settle();
               assertFalse(batch(fleet).shouldStop());
@@ -163,7 +163,7 @@ class PolicyRulesTest {
               assertFalse(fleet.nodesAtWork().isEmpty());
             }),
         row(
-            "not where resets are switched off",
+            "a version change does not resume it if the policy disables resets",
             () -> {
               TestFleet fleet = stopped().policy(policy(false, fixed(4, STOPS)));
               fleet.edit("nw", nw("2.0.0")).settle();
@@ -171,7 +171,7 @@ class PolicyRulesTest {
               assertTrue(stop(fleet).isPresent());
             }),
         row(
-            "nodes that join complete are no progress of a batch",
+            "nodes that are already complete when they join do not advance the batch",
             () -> {
               TestFleet fleet = fleet(4, fixed(1)).settle();
               BatchState before = batch(fleet);
@@ -185,7 +185,7 @@ class PolicyRulesTest {
               assertEquals(2, compartment(fleet).completed());
             }),
         row(
-            "nor where a pending one leaves in the same pass",
+            "the batch does not advance if a complete node replaces a pending one",
             () -> {
               TestFleet fleet = fleet(4, fixed(1)).settle();
               BatchState before = batch(fleet);
@@ -200,7 +200,7 @@ class PolicyRulesTest {
   static Stream<Arguments> resets() {
     return Row.table(
         row(
-            "the command line's reset of a policy starts batches anew and keeps the order",
+            "deployment-policy reset restarts the batches and keeps the node order",
             () -> {
               TestFleet fleet = stopped();
               int offset = fleet.published("nw").nodeOrderOffset();
@@ -211,7 +211,7 @@ class PolicyRulesTest {
               assertEquals(List.of("n05", "n06", "n07", "n08"), fleet.nodesAtWork());
             }),
         row(
-            "a NodeWright that asks for no reset keeps its batches",
+            "a NodeWright that disables the reset on completion keeps its batch state",
             () -> {
               TestFleet fleet = fleet(3, fixed(1));
               fleet.edit("nw", nw().keepingBatches()).runToTheEnd();
@@ -219,7 +219,7 @@ class PolicyRulesTest {
               assertEquals(4, batch(fleet).currentBatch());
             }),
         row(
-            "members that run at a reset are the first batch, no larger than a first batch",
+            "nodes that are running during a reset count as a first batch of the initial size",
             () -> {
               TestFleet fleet = fleet(20, linear()).settle();
               fleet.runToTheEndOf("n01").runToTheEndOf("n02").runToTheEndOf("n03");
@@ -234,7 +234,7 @@ class PolicyRulesTest {
   static Stream<Arguments> policies() {
     return Row.table(
         row(
-            "05 §5 a node that runs from before the policy counts where the policy puts it",
+            "a node that was running before the policy was set counts against its new compartment",
             () -> {
               TestFleet fleet = new TestFleet();
               for (int i = 1; i <= 3; i++) {
@@ -258,7 +258,7 @@ class PolicyRulesTest {
               assertEquals(List.of("a2"), fleet.nodesAtWork());
             }),
         row(
-            "without its policy nothing starts, and what runs is recorded",
+            "while the policy is missing nothing starts, but running stages are recorded",
             () -> {
               TestFleet fleet = fleet(2, fixed(1)).settle().withoutPolicy("policy").settle();
               fleet.complete("n01", "p").settle();
@@ -270,7 +270,7 @@ class PolicyRulesTest {
                   fleet.condition("nw", "DeploymentPolicyNotFound").orElseThrow().message());
             }),
         row(
-            "when it is back, the batch goes on under its number",
+            "when the policy returns, the rollout continues with the same batch number",
             () -> {
               TestFleet fleet = fleet(4, fixed(1)).settle().runToTheEndOf("n01");
               assertEquals(2, batch(fleet).currentBatch());
@@ -280,7 +280,7 @@ class PolicyRulesTest {
               assertEquals(Optional.empty(), fleet.condition("nw", "DeploymentPolicyNotFound"));
             }),
         row(
-            "V-stop a compartment that was stopped is stopped without its policy, and with it again",
+            "a stopped compartment stays stopped when its policy is deleted and recreated",
             () -> {
               PolicyView policy =
                   policy(
@@ -305,7 +305,7 @@ class PolicyRulesTest {
               assertEquals(List.of(), fleet.events("CompartmentRemoved"));
             }),
         row(
-            "a member whose failed stage begins anew runs, and nobody is picked beside it",
+            "a batch member restarts its failed stage after an edit, and no other node is admitted",
             () -> {
               TestFleet fleet = fleet(4, fixed(1)).settle().edit("nw", nw().paused()).settle();
               fail(fleet, "n01");
@@ -343,7 +343,7 @@ class PolicyRulesTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "an edited size is that of the next batch",
+            "a changed batch size applies from the next batch",
             () -> {
               TestFleet fleet = fleet(8, fixed(2)).settle();
               fleet.policy(policy(true, fixed(4))).settle();
@@ -356,7 +356,7 @@ class PolicyRulesTest {
   static Stream<Arguments> orders() {
     return Row.table(
         row(
-            "a member of which no stage has started loses its slot to a NotReady taint",
+            "a batch member that has not started loses its slot to a NotReady taint",
             () -> {
               TestFleet fleet = fleet(2, fixed(1));
               for (int i = 0; i < 5 && !member(fleet, "n01"); i++) {
@@ -369,7 +369,7 @@ class PolicyRulesTest {
               assertEquals(List.of("n02"), fleet.nodesAtWork());
             }),
         row(
-            "orders go on over batches, by name within one, and stay as others complete",
+            "node order continues across batches, goes by name within one, and is stable as others complete",
             () -> {
               TestFleet fleet = fleet(4, linear()).settle();
               assertEquals(0, order(fleet, "n01"));
@@ -385,17 +385,17 @@ class PolicyRulesTest {
               assertEquals(3, order(fleet, "n04"));
             }),
         row(
-            "a full reset starts orders at 0",
+            "a full reset restarts the node order at 0",
             () -> {
               TestFleet fleet = fleet(2, fixed(2)).runToTheEnd();
               fleet.resetRollout("nw").reset("n01", "nw").reset("n02", "nw").settle();
               assertEquals(0, order(fleet, "n01"));
               assertEquals(1, order(fleet, "n02"));
             }),
-        row("X, then G with `all`, then B and C of which B is paused", PolicyRulesTest::x26));
+        row("four NodeWrights run in priority order despite a blocked node, sequencing: all and a pause", PolicyRulesTest::x26));
   }
 
-  /// Contract 05 §16.9, moment by moment.
+  /// The NodeWrights run in the order x, g, b, c. Initially `n2` is tainted and `b` is paused.
   private static void x26() {
     Taint foreign = new Taint("x", "y", "NoSchedule");
     TestFleet fleet =
@@ -432,7 +432,6 @@ class PolicyRulesTest {
     assertEquals(Status.COMPLETE, fleet.published("c").status());
   }
 
-  // ---- the usual fleets and policies
 
   private static TestFleet stopped() {
     TestFleet fleet = fleet(20, fixed(4, STOPS)).settle();
@@ -468,7 +467,7 @@ class PolicyRulesTest {
         CompartmentSpec.DEFAULT, LabelSelector.EVERYTHING, new Budget.Percent(100), strategy);
   }
 
-  /// A compartment of the nodes that have the label.
+  /// A compartment that selects the nodes on which `label` is `yes`.
   private static CompartmentSpec compartment(
       String name, String label, Budget budget, Strategy strategy) {
     SortedMap<String, String> labels = new TreeMap<>();
@@ -476,7 +475,8 @@ class PolicyRulesTest {
     return new CompartmentSpec(name, new LabelSelector(labels, List.of()), budget, strategy);
   }
 
-  /// Where a node is that all of them match; their labels are their names.
+  /// The compartment assigned to a node that matches all of the given ones. Each must select by a
+  /// label equal to its name.
   private static String home(CompartmentSpec... compartments) {
     String[] labels = Stream.of(compartments).map(CompartmentSpec::name).toArray(String[]::new);
     return Objects.requireNonNull(

@@ -29,15 +29,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// How a node becomes quiet before an interrupt, and is given back: contract 04 §19, the rows on
-/// cordon, barrier and drain.
+/// How a node is cordoned, cleared of protected pods and drained before an interrupt, and
+/// uncordoned afterwards.
 class QuietNodeTest {
 
   private static final String P = "p|1.0.0";
   private static final String BUDGET = "The disruption budget web needs 3 healthy pods";
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"cordons", "barriers", "drains", "refusals", "timeouts", "holds", "departures"})
+  @MethodSource({"cordons", "protectedPods", "drains", "refusals", "timeouts", "holds", "departures"})
   void rule(String rule, Executable scenario) throws Throwable {
     scenario.execute();
   }
@@ -45,7 +45,7 @@ class QuietNodeTest {
   static Stream<Arguments> cordons() {
     return Row.table(
         row(
-            "the node is cordoned with our annotation, and nothing else happens in that pass",
+            "the first reconcile only cordons the node and adds the cordon annotation",
             () -> {
               TestFleet fleet = rebooting("n1").settleUntilCordoned();
               assertEquals("cordoned by nw", fleet.cordon("n1"));
@@ -55,7 +55,7 @@ class QuietNodeTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "the next pass stores the start of the drain and evicts",
+            "the next reconcile records the drain's start time and evicts",
             () -> {
               TestFleet fleet = rebooting("n1").settleUntilCordoned();
               fleet.pods().calls();
@@ -65,7 +65,7 @@ class QuietNodeTest {
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
-            "once the pods are gone the stage starts, with its interrupt owed",
+            "once the pods are gone the stage starts, with its interrupt pending",
             () -> {
               TestFleet fleet = rebooting("n1").settle();
               assertEquals("none", fleet.at("n1", "nw", P));
@@ -92,7 +92,7 @@ class QuietNodeTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "all nodes of a batch are cordoned in one pass and drained in the next",
+            "all nodes of a batch are cordoned in one reconcile and drained in the next",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -105,14 +105,14 @@ class QuietNodeTest {
               assertEquals(List.of("evict a", "evict b", "evict c"), fleet.pods().calls());
             }),
         row(
-            "under a foreign cordon the drain starts at once and nothing is written",
+            "a node that someone else cordoned is drained without adding the cordon annotation",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).settle();
               assertEquals("cordoned", fleet.cordon("n1"));
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(
-            "and the node stays cordoned at the end",
+            "a node that someone else cordoned stays cordoned after completion",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).settle();
               fleet.pods().gone("web");
@@ -121,7 +121,7 @@ class QuietNodeTest {
               assertEquals("cordoned", fleet.cordon("n1"));
             }),
         row(
-            "uncordoned by others meanwhile, it is cordoned by us and given back at the end",
+            "if someone else's cordon is lifted, the operator cordons the node and later uncordons it",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).settle();
               fleet.pods().gone("web");
@@ -131,7 +131,7 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "another NodeWright's cordon is joined before the drain",
+            "a node cordoned by another NodeWright gets this one's annotation before the drain",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).cordonOf("n1", "nw2", true);
               fleet.settleUntil(() -> fleet.view("n1").record("nw").cordons());
@@ -140,7 +140,7 @@ class QuietNodeTest {
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(
-            "at the end the other one still holds it",
+            "a node stays cordoned while another NodeWright holds the cordon",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).cordonOf("n1", "nw2", true);
               fleet.pods().gone("web");
@@ -149,7 +149,7 @@ class QuietNodeTest {
               assertEquals("cordoned by nw2", fleet.cordon("n1"));
             }),
         row(
-            "the last holder makes the node schedulable; other keys hold nothing",
+            "the last holder uncordons the node, whatever other NodeWrights have recorded on it",
             () -> {
               TestFleet fleet =
                   rebooting("n1").record("n1", "nw2", NodeState.EMPTY).settleUntilCordoned();
@@ -160,7 +160,7 @@ class QuietNodeTest {
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "a complete node does not wait for the others",
+            "a complete node is uncordoned without waiting for the others",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -171,7 +171,7 @@ class QuietNodeTest {
               assertEquals("cordoned by nw", fleet.cordon("n2"));
             }),
         row(
-            "the persistent cordon stays when ours goes",
+            "a persistent runtime-required cordon stays after completion",
             () -> {
               TestFleet fleet = rebooting("n1").cordon("n1", true).persistentCordon("n1", true);
               fleet.pods().gone("web");
@@ -180,7 +180,7 @@ class QuietNodeTest {
               assertEquals("cordoned", fleet.cordon("n1"));
             }),
         row(
-            "uncordoned by hand, the mark of the persistent cordon goes",
+            "the persistent cordon annotation is removed from a node that a user uncordoned",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").persistentCordon("n1", true);
               fleet.nodeWright(aNodeWright("nw").with(aPackage("q", "1.0.0"))).runToTheEnd();
@@ -188,7 +188,7 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "what is not known of pods is never taken for drained",
+            "a node whose pods are not known yet never counts as drained",
             () -> {
               TestFleet fleet = rebooting("n1");
               fleet.pods().gone("web").seen("n1", false);
@@ -201,10 +201,10 @@ class QuietNodeTest {
             }));
   }
 
-  static Stream<Arguments> barriers() {
+  static Stream<Arguments> protectedPods() {
     return Row.table(
         row(
-            "a package without interrupt runs on while protected pods hold the others",
+            "a package without an interrupt runs while protected pods hold the others",
             () -> {
               TestFleet fleet = guarded("n1").runToTheEnd();
               assertEquals("config/complete", fleet.at("n1", "nw", "q|1.0.0"));
@@ -213,7 +213,7 @@ class QuietNodeTest {
               assertEquals("WAITS_FOR_PROTECTED_PODS", fleet.verdict("n1", "p"));
             }),
         row(
-            "while it is held no clock runs",
+            "the drain timeout does not run while protected pods hold the node",
             () -> {
               TestFleet fleet = guarded("n1").settle().wait(Duration.ofHours(9)).settle();
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").drainStartText());
@@ -221,7 +221,7 @@ class QuietNodeTest {
               assertEquals(List.of(), fleet.pods().calls());
             }),
         row(
-            "the condition says so, and its event once",
+            "the Blocked condition names the protected pods",
             () -> {
               TestFleet fleet = guarded("n1").settleUntilCordoned();
               Condition blocked = fleet.condition("nw", "Blocked").orElseThrow();
@@ -231,7 +231,7 @@ class QuietNodeTest {
                   blocked.message());
             }),
         row(
-            "the event on the node names the package and its pods, once for each set",
+            "an event names the package and the protected pods whenever that set changes",
             () -> {
               TestFleet fleet = guarded("n1").settleUntilCordoned();
               fleet.pass("nw");
@@ -249,7 +249,7 @@ class QuietNodeTest {
                   fleet.events("NonInterruptPodsRunning"));
             }),
         row(
-            "of twelve held nodes, ten are named",
+            "the condition lists at most ten held nodes",
             () -> {
               TestFleet fleet = new TestFleet();
               IntStream.range(10, 22)
@@ -268,7 +268,7 @@ class QuietNodeTest {
                       .matches("(NonInterruptPodsRunning on .*\n){10}And 2 more\\."));
             }),
         row(
-            "a node outside the batch is listed too, without cordon or event",
+            "a node outside the batch is listed too, but is not cordoned",
             () -> {
               TestFleet fleet = guarded("n1", "n2");
               fleet.pods().add(training("job2").on("n2"));
@@ -279,7 +279,7 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n2"));
             }),
         row(
-            "when the pod is gone the drain starts and the condition goes",
+            "when the protected pod is gone the drain starts and the condition is removed",
             () -> {
               TestFleet fleet = guarded("n1").settle();
               fleet.pods().gone("job").add(aPod("web"));
@@ -288,7 +288,7 @@ class QuietNodeTest {
               assertEquals(Optional.empty(), fleet.condition("nw", "Blocked"));
             }),
         row(
-            "a terminating one holds until its object is gone",
+            "a terminating protected pod holds the node until it is gone",
             () -> {
               TestFleet fleet = guarded("n1").settle();
               fleet.pods().add(training("job").terminating());
@@ -298,7 +298,7 @@ class QuietNodeTest {
               assertEquals("apply/in_progress", fleet.settle().at("n1", "nw", P));
             }),
         row(
-            "another reason of Blocked goes first",
+            "a missing dependency takes precedence as the reason for Blocked",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -317,7 +317,7 @@ class QuietNodeTest {
                   fleet.condition("nw", "Blocked").orElseThrow().reason());
             }),
         row(
-            "an empty selector holds nothing",
+            "an empty podNonInterruptLabels selector protects no pod",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(reboot());
               fleet.pods().add(training("job"));
@@ -325,7 +325,7 @@ class QuietNodeTest {
               assertEquals(List.of("evict job"), fleet.pods().calls());
             }),
         row(
-            "a protected pod that appears in the middle of a drain stops it, and its clock",
+            "a protected pod that appears during a drain stops it and clears its start time",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(reboot().protecting("kind", "training"));
@@ -342,7 +342,7 @@ class QuietNodeTest {
   static Stream<Arguments> drains() {
     return Row.table(
         row(
-            "a bare pod holds the node: nothing is called, and both annotation and condition say so",
+            "without force, a pod with no controller blocks the drain and nothing is evicted",
             () -> {
               TestFleet fleet = draining(new DrainSettings(false, true, false, true, NEVER, OWN));
               fleet.pods().add(aPod("bare").bare()).add(aPod("web"));
@@ -355,7 +355,7 @@ class QuietNodeTest {
                   "UnmanagedPod", fleet.condition("nw", "DrainBlocked").orElseThrow().reason());
             }),
         row(
-            "so does a pod whose data are to be kept",
+            "a pod with emptyDir data blocks the drain unless deleting that data is allowed",
             () -> {
               TestFleet fleet = draining(new DrainSettings(false, false, true, true, NEVER, OWN));
               fleet.pods().add(aPod("data").emptyDir());
@@ -364,7 +364,7 @@ class QuietNodeTest {
                   "EmptyDirData", fleet.condition("nw", "DrainBlocked").orElseThrow().reason());
             }),
         row(
-            "no stage before the object is gone, and no second call",
+            "a terminating pod is waited for and not evicted again",
             () -> {
               TestFleet fleet = rebooting("n1").settle();
               assertEquals(List.of("evict web"), fleet.pods().calls());
@@ -374,7 +374,7 @@ class QuietNodeTest {
               assertEquals("DRAINING", fleet.verdict("n1", "p"));
             }),
         row(
-            "the grace of the spec goes with the call",
+            "the eviction uses the spec's grace period",
             () -> {
               TestFleet fleet =
                   draining(
@@ -384,7 +384,7 @@ class QuietNodeTest {
               assertEquals(List.of("evict web 45s"), fleet.pods().calls());
             }),
         row(
-            "with disableEviction pods are deleted past their budget",
+            "with disableEviction, pods are deleted regardless of their PodDisruptionBudget",
             () -> {
               TestFleet fleet = draining(new DrainSettings(true, true, true, true, NEVER, OWN));
               fleet.pods().add(aPod("web")).guardedBy("web", BUDGET);
@@ -392,7 +392,7 @@ class QuietNodeTest {
               assertEquals(List.of("delete web"), fleet.pods().calls());
             }),
         row(
-            "the end of the drain is told with how long it took",
+            "the Drained event reports how long the drain took",
             () -> {
               TestFleet fleet = rebooting("n1").settle().wait(Duration.ofSeconds(90));
               fleet.pods().gone("web");
@@ -400,7 +400,7 @@ class QuietNodeTest {
               assertEquals(List.of("Node: [nw] drained in 1m30s"), fleet.events("Drained"));
             }),
         row(
-            "a node that was uncordoned before the interrupt is cordoned and drained first",
+            "a node that was uncordoned before its interrupt is cordoned and drained again",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(reboot()).settle();
               fleet.complete("n1", "p").settle().complete("n1", "p");
@@ -419,7 +419,7 @@ class QuietNodeTest {
   static Stream<Arguments> refusals() {
     return Row.table(
         row(
-            "a budget's refusal is a blocker with its text, and other nodes go on",
+            "a PodDisruptionBudget blocks the drain with its message, and other nodes continue",
             () -> {
               TestFleet fleet = refused();
               assertEquals(
@@ -431,7 +431,7 @@ class QuietNodeTest {
               assertEquals("DRAIN_BLOCKED", fleet.verdict("n1", "p"));
             }),
         row(
-            "for 30 s nothing is called, and the condition stays",
+            "a denied eviction is not retried for 30 seconds, and the condition stays",
             () -> {
               TestFleet fleet = refused();
               fleet.wait(Duration.ofSeconds(25)).settle();
@@ -439,13 +439,13 @@ class QuietNodeTest {
               assertTrue(fleet.condition("nw", "DrainBlocked").isPresent());
             }),
         row(
-            "then it is tried once more",
+            "a denied eviction is retried after 30 seconds",
             () -> {
               TestFleet fleet = refused().wait(Duration.ofSeconds(31)).settle();
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(
-            "a refused pod that its owner deletes is noticed at once",
+            "the drain continues immediately if the blocking pod is deleted",
             () -> {
               TestFleet fleet = refused().wait(Duration.ofSeconds(5));
               fleet.pods().gone("web");
@@ -455,7 +455,7 @@ class QuietNodeTest {
               assertEquals(List.of(), fleet.view("n1").record("nw").drainBlocked());
             }),
         row(
-            "after a restart it is tried at once",
+            "a denied eviction is retried immediately after an operator restart",
             () -> {
               TestFleet fleet = refused().wait(Duration.ofSeconds(10));
               fleet.pods().forgetRefusals();
@@ -463,7 +463,7 @@ class QuietNodeTest {
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(
-            "two kinds of blockers on two nodes are several causes",
+            "different blockers on two nodes give the reason MultipleCauses",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -486,7 +486,7 @@ class QuietNodeTest {
   static Stream<Arguments> timeouts() {
     return Row.table(
         row(
-            "at the timeout the node errs, stays cordoned, nothing starts, and it is told once",
+            "after a drain timeout the node is erroring, stays cordoned and starts nothing",
             () -> {
               TestFleet fleet = timingOut();
               fleet.wait(Duration.ofMinutes(1));
@@ -509,7 +509,7 @@ class QuietNodeTest {
               assertEquals("DRAIN_TIMED_OUT", fleet.verdict("n1", "p"));
             }),
         row(
-            "when the blocker is gone it goes on without a reset",
+            "a timed-out node continues without a reset once the pod is gone",
             () -> {
               TestFleet fleet = timingOut().wait(Duration.ofMinutes(2)).settle();
               fleet.pods().gone("web");
@@ -519,7 +519,7 @@ class QuietNodeTest {
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").drainStartText());
             }),
         row(
-            "a reset keeps the cordon and starts a new clock",
+            "a reset keeps the cordon and restarts the drain timeout",
             () -> {
               TestFleet fleet = timingOut().wait(Duration.ofMinutes(2)).settle();
               fleet.reset("n1", "nw");
@@ -532,13 +532,13 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "without a timeout a stuck pod is waited for, for hours",
+            "without a timeout a stuck pod is waited for indefinitely",
             () -> {
               TestFleet fleet = rebooting("n1").settle().wait(Duration.ofHours(8)).settle();
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "the next look is due when the time is over",
+            "a reconcile is scheduled for when the drain times out",
             () -> {
               TestFleet fleet = timingOut();
               fleet.pass("nw");
@@ -549,7 +549,7 @@ class QuietNodeTest {
   static Stream<Arguments> holds() {
     return Row.table(
         row(
-            "a pause stops the calls and the clock; after it the drain starts anew",
+            "a pause stops evictions and the timeout, and the drain restarts afterwards",
             () -> {
               TestFleet fleet = rebooting("n1").settle();
               fleet.pods().calls();
@@ -564,7 +564,7 @@ class QuietNodeTest {
               assertFalse(fleet.drainStart("n1").isBefore(fleet.now().minusSeconds(2)));
             }),
         row(
-            "no drain fails whose time is over as its policy goes: its clock stands",
+            "a drain does not time out while the DeploymentPolicy is missing",
             () -> {
               TestFleet fleet = timingOut().wait(Duration.ofMinutes(2));
               fleet.edit("nw", withinAMinute().policy("gone"));
@@ -574,7 +574,7 @@ class QuietNodeTest {
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").drainStartText());
             }),
         row(
-            "a deletion frees a node that it is through with, while it uninstalls on others",
+            "a deletion uncordons a finished node while it uninstalls on others",
             () -> {
               TestFleet fleet = doneOnTheFirst();
               assertEquals("cordoned by nw", fleet.cordon("n2"));
@@ -585,7 +585,7 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n2"));
             }),
         row(
-            "a deletion goes on to no other node while a list is under way, which may begin a stage",
+            "a deletion starts on no other node while an action sequence is in flight",
             () -> {
               TestFleet fleet = doneOnTheFirst().complete("n2", "p");
               fleet.busy("n2", "nw").delete("nw").settle();
@@ -594,7 +594,7 @@ class QuietNodeTest {
               assertEquals("uninstall", fleet.running("n1", "q"));
             }),
         row(
-            "an ignored node is left alone, cordoned as it is",
+            "an ignored node stays cordoned and is not drained",
             () -> {
               TestFleet fleet = rebooting("n1").settle();
               fleet.pods().calls();
@@ -607,7 +607,7 @@ class QuietNodeTest {
               assertEquals(List.of("evict late"), fleet.pods().calls());
             }),
         row(
-            "a node whose list still runs is not decided on",
+            "a node whose action sequence is still running gets no new actions",
             () -> {
               TestFleet fleet = rebooting("n1").settleUntilCordoned();
               fleet.pods().calls();
@@ -620,14 +620,14 @@ class QuietNodeTest {
   static Stream<Arguments> departures() {
     return Row.table(
         row(
-            "a deletion while the node is held gives it back",
+            "a deletion uncordons a node that waits for protected pods",
             () -> {
               TestFleet fleet = guarded("n1").runToTheEnd().delete("nw").settle();
               assertFalse(fleet.exists("nw"));
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "unless others hold it",
+            "a deletion leaves a cordon that another NodeWright holds",
             () -> {
               TestFleet fleet =
                   guarded("n1").runToTheEnd().cordonOf("n1", "nw2", true).delete("nw").settle();
@@ -635,7 +635,7 @@ class QuietNodeTest {
               assertEquals("cordoned by nw2", fleet.cordon("n1"));
             }),
         row(
-            "a node that leaves the selector is given back once its Job has ended",
+            "a deselected node is uncordoned once its Job has finished",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -651,7 +651,7 @@ class QuietNodeTest {
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
-            "when it comes back it is cordoned and drained again first",
+            "a node that is selected again is cordoned and drained before it continues",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -677,7 +677,7 @@ class QuietNodeTest {
               assertEquals("cordoned by nw", fleet.cordon("n1"));
             }),
         row(
-            "cordoned by us and then by a person, the node is schedulable at the end",
+            "a plain cordon of a node that the operator already cordoned is lifted on completion",
             () -> {
               TestFleet fleet = rebooting("n1").settleUntilCordoned().cordon("n1", true);
               fleet.pods().gone("web");
@@ -685,7 +685,7 @@ class QuietNodeTest {
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
-            "an unreadable record keeps what is recorded of the drain",
+            "an unreadable record does not clear the drain blockers",
             () -> {
               TestFleet fleet = refused();
               fleet.record("n1", "nw", new NodeState.Unreadable("no JSON")).settle();
@@ -693,7 +693,7 @@ class QuietNodeTest {
               assertTrue(fleet.condition("nw", "DrainBlocked").isPresent());
             }),
         row(
-            "a package that is ready for its interrupt waits for the drain all the same",
+            "a package that is ready for its interrupt still waits for the drain",
             () -> {
               TestFleet fleet = rebooting("n1");
               fleet.pendingEntry("n1", "nw", P, Stage.CONFIG, StageState.COMPLETE);
@@ -713,14 +713,14 @@ class QuietNodeTest {
     return aPod(name).label("kind", "training");
   }
 
-  /// One package that reboots, one evictable pod `web` on the first node.
+  /// A package that reboots, and an evictable pod `web` on `n1`.
   private static TestFleet rebooting(String... nodes) {
     TestFleet fleet = new TestFleet().nodes(nodes).nodeWright(reboot());
     fleet.pods().add(aPod("web"));
     return fleet;
   }
 
-  /// A package `p` that reboots, one `q` without interrupt, a protected pod on the first node.
+  /// A package `p` that reboots, a package `q` without an interrupt, and a protected pod on `n1`.
   private static TestFleet guarded(String... nodes) {
     TestFleet fleet =
         new TestFleet()
@@ -740,7 +740,7 @@ class QuietNodeTest {
     return new TestFleet().nodes("n1").nodeWright(reboot().draining(settings));
   }
 
-  /// Two nodes; the pod on the first is refused by its budget, which was seen.
+  /// Two nodes. A PodDisruptionBudget has already denied one eviction of the pod on `n1`.
   private static TestFleet refused() {
     TestFleet fleet =
         new TestFleet().nodes("n1", "n2").nodeWright(reboot().budget(new Budget.Count(2)));
@@ -750,7 +750,7 @@ class QuietNodeTest {
     return fleet;
   }
 
-  /// A drain of one minute that is under way, and a package `q` that runs `apply` beside it.
+  /// A drain in progress with a timeout of one minute, while the package `q` runs `apply`.
   private static TestFleet timingOut() {
     TestFleet fleet = new TestFleet().nodes("n1").nodeWright(withinAMinute());
     fleet.pods().add(aPod("web"));
@@ -759,8 +759,8 @@ class QuietNodeTest {
     return fleet;
   }
 
-  /// One node at a time: the first has all packages, the second is at work. Only `q` is to be
-  /// uninstalled.
+  /// A rollout of one node at a time: `n1` is complete and `n2` is in progress. Only `q` has
+  /// uninstall enabled.
   private static TestFleet doneOnTheFirst() {
     Fixtures.NodeWrightBuilder both =
         aNodeWright("nw")

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// `Ready` and `observedGeneration` claim a generation only when its work is done.
+/// `Ready` and `observedGeneration` report a generation only after its work is done.
 class ReadinessTest {
   private final TestFleet fleet =
       new TestFleet().node(aNode("n1").label("gpu", "yes")).node(aNode("n2").label("gpu", "yes"));
@@ -47,8 +47,8 @@ class ReadinessTest {
     long generation = fleet.nodeWright("nw").generation();
     for (int i = 0; i < 12; i++) {
       fleet.pass("nw");
-      assertFalse(ready(), "pass " + i);
-      assertTrue(fleet.published("nw").observedGeneration() < generation, "pass " + i);
+      assertFalse(ready(), "reconcile " + i);
+      assertTrue(fleet.published("nw").observedGeneration() < generation, "reconcile " + i);
     }
     assertEquals(generation, fleet.runToTheEnd().published("nw").observedGeneration());
     assertTrue(ready());

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A node comes back with another boot ID: contract 02 §4.17.
+/// What happens when a node's boot ID changes, with and without `REAPPLY_ON_REBOOT`.
 class RebootRulesTest {
 
   private static final String P = "p|1.0.0";
@@ -49,14 +49,14 @@ class RebootRulesTest {
               assertEquals(0, fleet.nodesAtWork().size());
             }),
         row(
-            "a node that is seen for the first time is recorded, and nothing else",
+            "a new node's first boot ID does not count as a reboot",
             () -> {
               TestFleet fleet = fleet(true).settle();
               assertEquals("boot-n1", fleet.published("nw").nodeBootIds().get("n1"));
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "a node that failed and starts over after a reboot keeps its place",
+            "a failed node that starts over after a reboot keeps its slot",
             () -> {
               TestFleet fleet = fleet(true).nodes("n2");
               fleet.edit("nw", nw().budget(new Budget.Count(1))).settle();
@@ -67,7 +67,7 @@ class RebootRulesTest {
               assertEquals("none", fleet.running("n2", "p"));
             }),
         row(
-            "Jobs, then the record, then the boot ID, then apply; each is seen before the next",
+            "a reboot deletes the Jobs and records, then stores the boot ID, then starts apply",
             () -> {
               TestFleet fleet = fleet(true).runToTheEnd().reboot("n1");
               fleet.pass("nw");
@@ -87,7 +87,7 @@ class RebootRulesTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "a complete Job that is not recorded yet goes with the others",
+            "a reboot also deletes a completed Job whose result is not recorded yet",
             () -> {
               TestFleet fleet = fleet(true).settle().complete("n1", "p").reboot("n1");
               fleet.pass("nw");
@@ -96,7 +96,7 @@ class RebootRulesTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "stopped after any write it ends the same",
+            "the reset completes if the operator is killed after any write",
             () ->
                 IntStream.range(0, 16)
                     .forEach(
@@ -109,7 +109,7 @@ class RebootRulesTest {
                               fleet.published("nw").nodeBootIds().get("n1"));
                         })),
         row(
-            "other nodes are not touched, and a member stays one",
+            "a rebooted node stays in its batch, and other nodes are not affected",
             () -> {
               TestFleet fleet = fleet(true).nodes("n2").settle();
               String before = fleet.job("n2", "p").orElseThrow().uid();
@@ -119,7 +119,7 @@ class RebootRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "a reset waits for the end of an uninstall that has begun",
+            "the reset waits for a running uninstall to finish",
             () -> {
               TestFleet fleet = fleet(true).edit("nw", uninstallable(false)).runToTheEnd();
               fleet.edit("nw", uninstallable(true)).settle().reboot("n1").settle();
@@ -131,7 +131,7 @@ class RebootRulesTest {
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
             }),
         row(
-            "an uninstall that reboots the node ends before the node is gated and reset",
+            "an uninstall that reboots the node finishes before the node is tainted and reset",
             () -> {
               TestFleet fleet = fleet(true).edit("nw", rebooting(false)).runToTheEnd();
               fleet.edit("nw", rebooting(true)).settle().complete("n1", "p");
@@ -142,7 +142,7 @@ class RebootRulesTest {
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
             }),
         row(
-            "what an uninstall left over of an older version stays, all else is reset",
+            "the reset keeps the record of an unfinished uninstall of an old package",
             () -> {
               TestFleet fleet = fleet(true).runToTheEnd();
               PackageRecord old =
@@ -168,7 +168,7 @@ class RebootRulesTest {
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
             }),
         row(
-            "a deletion applies nothing again: what is to be uninstalled keeps its record",
+            "during a deletion a reboot reapplies nothing, and the uninstall continues",
             () -> {
               TestFleet fleet = fleet(true).edit("nw", uninstallable(false)).runToTheEnd();
               fleet.delete("nw").reboot("n1").settle();
@@ -176,7 +176,7 @@ class RebootRulesTest {
               assertEquals("uninstall", fleet.running("n1", "p"));
             }),
         row(
-            "a record that cannot be read is reset when it is repaired",
+            "an unreadable record is reset once it is repaired",
             () -> {
               TestFleet fleet = fleet(true).runToTheEnd();
               NodeState good = fleet.view("n1").record("nw").state();
@@ -187,7 +187,7 @@ class RebootRulesTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "a paused NodeWright's node is reset too, and starts after the resume",
+            "a paused NodeWright's node is reset too, and starts after unpausing",
             () -> {
               TestFleet fleet = fleet(true).runToTheEnd().edit("nw", nw().paused()).settle();
               fleet.reboot("n1").settle();

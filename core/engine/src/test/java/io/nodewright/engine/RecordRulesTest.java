@@ -30,13 +30,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What is recorded, who may change it, and what never happens: contract 02 §2, §3, §5.1, §10.
+/// What is stored in a node's package records, in which order it is written, and the invariants
+/// that depend on it.
 class RecordRulesTest {
 
   private static final String P = "p|1.0.0";
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"writing", "defined", "depending", "never", "uninstallWishes", "agentImages"})
+  @MethodSource({"writing", "completion", "depending", "invariants", "uninstallRequests", "agentImages"})
   void rule(String rule, Executable scenario) throws Throwable {
     scenario.execute();
   }
@@ -44,7 +45,7 @@ class RecordRulesTest {
   static Stream<Arguments> writing() {
     return Row.table(
         row(
-            "a lost status costs nothing but memory: no stage runs",
+            "a lost status is rebuilt from the nodes and no stage runs",
             () -> {
               TestFleet fleet = one().runToTheEnd().loseStatus("nw").settle();
               assertEquals(List.of(), fleet.nodesAtWork());
@@ -52,7 +53,7 @@ class RecordRulesTest {
               assertEquals("1/1", fleet.published("nw").completeNodes());
             }),
         row(
-            "a write names only the members that it means to change",
+            "a patch contains only the records that change",
             () -> {
               TestFleet fleet = one().settle();
               fleet.entry("n1", "nw", "q|1.0.0", Stage.CONFIG, StageState.COMPLETE);
@@ -60,7 +61,7 @@ class RecordRulesTest {
               assertEquals(List.of(new PackageRef("p", "1.0.0")), put(fleet));
             }),
         row(
-            "the record is stored before the Job is created, beside current metadata",
+            "the record and then the node metadata are written before the Job is created",
             () -> {
               TestFleet fleet = one();
               List<Class<?>> order = List.of();
@@ -76,7 +77,7 @@ class RecordRulesTest {
                       < order.indexOf(Action.CreateStageJob.class));
             }),
         row(
-            "a result is stored before its Job is marked",
+            "a result is recorded before its Job is annotated as processed",
             () -> {
               TestFleet fleet = one().settle().complete("n1", "p");
               fleet.pass("nw");
@@ -87,7 +88,7 @@ class RecordRulesTest {
                       < order.indexOf(Action.MarkJobProcessed.class));
             }),
         row(
-            "a stage change takes image and restarts anew",
+            "a new stage records the current image and resets the restart count",
             () -> {
               TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
               fleet.complete("n1", "p").pass("nw");
@@ -97,7 +98,7 @@ class RecordRulesTest {
               assertEquals("other/p", image(fleet));
             }),
         row(
-            "an edited image runs nothing on a done package and stays unrecorded",
+            "an edited image is neither run nor recorded for a complete package",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").image("other/p"))).settle();
@@ -105,13 +106,13 @@ class RecordRulesTest {
               assertEquals("example/p", image(fleet));
             }),
         row(
-            "an absent member means not installed",
+            "a package without a record counts as not installed",
             () -> {
               TestFleet fleet = one().runToTheEnd().record("n1", "nw", NodeState.EMPTY).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "a record that would outgrow its node is not begun, and what to do is said",
+            "a package does not start if its record would make the node's annotations too large",
             () -> {
               TestFleet fleet = one();
               SortedMap<String, String> huge = new TreeMap<>(Map.of("x", "y".repeat(192 * 1024)));
@@ -123,7 +124,7 @@ class RecordRulesTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "nor is its node cordoned or drained for it",
+            "a node is not cordoned or drained for a package whose record would not fit",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -139,7 +140,7 @@ class RecordRulesTest {
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(
-            "a node's metadata is written anew when only the packages change",
+            "a node's metadata ConfigMap is rewritten when only the packages change",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.edit("nw", aNodeWright("nw")).pass("nw");
@@ -147,7 +148,7 @@ class RecordRulesTest {
               assertTrue(fleet.settle().pass("nw").quiet());
             }),
         row(
-            "metadata is current when a Job is resumed",
+            "node metadata is updated before a Job is resumed",
             () -> {
               TestFleet fleet = one().settle().edit("nw", nw().paused()).settle();
               fleet.edit("nw", nw()).pass("nw");
@@ -158,16 +159,16 @@ class RecordRulesTest {
             }));
   }
 
-  static Stream<Arguments> defined() {
+  static Stream<Arguments> completion() {
     return Row.table(
         row(
-            "a package whose uninstall is asked for and done counts no more",
+            "an uninstalled package does not keep its node from completing",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(enabled(true)).settle();
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "a node with a package in its uninstall cycle is not complete",
+            "a node is not complete while a package is being uninstalled",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
@@ -175,14 +176,14 @@ class RecordRulesTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "complete at apply is not done",
+            "a package that has only finished apply is not complete",
             () -> {
               TestFleet fleet = one().settle().edit("nw", nw().disabled());
               fleet.complete("n1", "p").settle();
               assertEquals("0/1", fleet.published("nw").completeNodes());
             }),
         row(
-            "a timed-out package does not run, its siblings do",
+            "a timed-out package does not stop the other packages",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(pq()).settle();
               fleet.failAttempt("n1", "p").settle();
@@ -192,13 +193,13 @@ class RecordRulesTest {
               assertEquals("config", fleet.running("n1", "q"));
             }),
         row(
-            "a node out of its batch starts nothing",
+            "a node outside the batch starts nothing",
             () -> {
               TestFleet fleet = one().ignore("n1", true).settle();
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
-            "versions order as semantic versions, short forms and v included",
+            "versions are ordered as semver, including short forms and a v prefix",
             () -> {
               assertTrue(Version.lower("1.2.3-rc.1", "1.2.3"));
               assertTrue(Version.lower("v1.9", "1.10.0"));
@@ -211,7 +212,7 @@ class RecordRulesTest {
   static Stream<Arguments> depending() {
     return Row.table(
         row(
-            "a dependency that names nothing is never met, and that is said",
+            "a missing dependency blocks the package and is reported",
             () -> {
               TestFleet fleet = fleet(aPackage("p", "1.0.0").dependsOn("gone", "1.0.0")).settle();
               assertEquals("none", fleet.at("n1", "nw", P));
@@ -219,7 +220,7 @@ class RecordRulesTest {
                   "DependencyMissing", fleet.condition("nw", "Blocked").orElseThrow().reason());
             }),
         row(
-            "a dependency at another version than the spec's names nothing",
+            "a dependency whose version differs from the spec's counts as missing",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -229,7 +230,7 @@ class RecordRulesTest {
               assertEquals("none", fleet.at("n1", "nw", "q|1.0.0"));
             }),
         row(
-            "a done package does not run again because its dependency upgraded",
+            "a complete package does not run again when its dependency is upgraded",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(chain("1.0.0")).runToTheEnd();
@@ -240,7 +241,7 @@ class RecordRulesTest {
               assertEquals("config/complete", fleet.at("n1", "nw", "q|1.0.0"));
             }),
         row(
-            "a package whose dependency stops being done ends its stage and waits",
+            "a package whose dependency starts an upgrade finishes its stage and then waits",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(chain("1.0.0")).settle();
               fleet.complete("n1", "p").settle().complete("n1", "p").settle();
@@ -252,7 +253,7 @@ class RecordRulesTest {
               assertEquals("WAITS_FOR_DEPENDENCY", fleet.verdict("n1", "q"));
             }),
         row(
-            "all that may run starts in one pass, in name order",
+            "all runnable packages start in one reconcile, in name order",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(pq());
               List<String> created = List.of();
@@ -267,7 +268,7 @@ class RecordRulesTest {
               assertEquals(List.of("p", "q"), created);
             }),
         row(
-            "packages that depend on themselves never start, and that is said",
+            "packages in a dependency cycle never start, and that is reported",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -282,10 +283,10 @@ class RecordRulesTest {
             }));
   }
 
-  static Stream<Arguments> never() {
+  static Stream<Arguments> invariants() {
     return Row.table(
         row(
-            "the archive of an earlier failure does not make a complete stage erroring",
+            "the pod of an earlier failed attempt does not make a complete stage erroring",
             () -> {
               TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
               fleet.complete("n1", "p").settle();
@@ -294,7 +295,7 @@ class RecordRulesTest {
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "the next Job of a package waits until the last one is gone",
+            "a package's next Job waits until the previous one is gone",
             () -> {
               TestFleet fleet = one().settle().deletionsTakeTime();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
@@ -304,7 +305,7 @@ class RecordRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "what a Job comes to while it is being deleted counts for nothing",
+            "the result of a Job that is being deleted is ignored",
             () -> {
               TestFleet fleet = one().settle().deletionsTakeTime();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
@@ -314,7 +315,7 @@ class RecordRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
-            "an uninstall never begins beside a stage in progress",
+            "an uninstall never starts while another stage is in progress",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(enabled(false)).settle();
               fleet.edit("nw", enabled(true)).settle();
@@ -335,7 +336,7 @@ class RecordRulesTest {
               }
             }),
         row(
-            "a leftover outlives all that happens beside it",
+            "the record of a package that is not in the spec survives a pause, an upgrade and a deletion",
             () -> {
               TestFleet fleet = one().settle();
               fleet.entry("n1", "nw", "q|9.9.9", Stage.APPLY, StageState.ERRORING);
@@ -345,7 +346,7 @@ class RecordRulesTest {
               assertEquals("apply/erroring", fleet.at("n1", "nw", "q|9.9.9"));
             }),
         row(
-            "a deletion leaves what belongs to another NodeWright",
+            "a deletion leaves other NodeWrights' records alone",
             () -> {
               TestFleet fleet =
                   one().nodeWright(aNodeWright("other").with(aPackage("p", "1.0.0"))).runToTheEnd();
@@ -356,7 +357,7 @@ class RecordRulesTest {
               assertTrue(fleet.view("n1").conditionsOf("other").present());
             }),
         row(
-            "the finalizer stays until the last enabled package is gone",
+            "the finalizer stays until the uninstall has finished on every node",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1", "n2").nodeWright(enabled(false)).runToTheEnd();
@@ -368,7 +369,7 @@ class RecordRulesTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "a stage in flight that lost its Job ends before the uninstall, in a deletion too",
+            "during a deletion, a running stage that lost its Job finishes before the uninstall",
             () -> {
               for (Stage stage : List.of(Stage.APPLY, Stage.CONFIG, Stage.POST_INTERRUPT)) {
                 TestFleet fleet =
@@ -382,7 +383,7 @@ class RecordRulesTest {
               }
             }),
         row(
-            "a node whose other packages stand half done frees its place in a deletion",
+            "during a deletion, a node frees its slot even if packages without uninstall are incomplete",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -400,7 +401,7 @@ class RecordRulesTest {
               assertFalse(fleet.exists("nw"));
             }),
         row(
-            "observedGeneration moves with completion alone",
+            "observedGeneration advances only on completion",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "2.0.0")));
@@ -414,7 +415,7 @@ class RecordRulesTest {
               assertEquals(2, fleet.published("nw").observedGeneration());
             }),
         row(
-            "nothing is touched before the finalizer is there",
+            "nothing else is written before the finalizer is added",
             () -> {
               TestFleet fleet = one();
               fleet.pass("nw");
@@ -422,7 +423,7 @@ class RecordRulesTest {
               assertTrue(fleet.nodeWright("nw").finalizer());
             }),
         row(
-            "a held deletion is told once",
+            "a blocked deletion is reported once",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
@@ -434,10 +435,10 @@ class RecordRulesTest {
             }));
   }
 
-  static Stream<Arguments> uninstallWishes() {
+  static Stream<Arguments> uninstallRequests() {
     return Row.table(
         row(
-            "an uninstall of what no node has is told once per generation",
+            "uninstalling a package that no node has is reported once per generation",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(enabled(true));
               int told = 0;
@@ -448,7 +449,7 @@ class RecordRulesTest {
               assertEquals(1, told);
             }),
         row(
-            "an uninstall that was done is not told as nothing recorded",
+            "a completed uninstall does not emit UninstallNothingRecorded",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
@@ -475,7 +476,7 @@ class RecordRulesTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "a repaired record lets the deletion go on",
+            "a deletion continues once an unreadable record is repaired",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               NodeState good = fleet.view("n1").record("nw").state();
@@ -491,7 +492,7 @@ class RecordRulesTest {
   static Stream<Arguments> agentImages() {
     return Row.table(
         row(
-            "another agent image replaces the Job of a running stage",
+            "a new agent image replaces the Job of a running stage",
             () -> {
               TestFleet fleet = one().settle().complete("n1", "p").settle();
               String before = fleet.job("n1", "p").orElseThrow().uid();
@@ -500,14 +501,14 @@ class RecordRulesTest {
               assertFalse(before.equals(fleet.job("n1", "p").orElseThrow().uid()));
             }),
         row(
-            "on a done package it runs nothing",
+            "a new agent image runs nothing for a complete package",
             () -> {
               TestFleet fleet = one().runToTheEnd();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").agentImage("example/agent:8"))).settle();
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "it clears a timed-out stage",
+            "a new agent image restarts a timed-out stage",
             () -> {
               TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
@@ -517,7 +518,6 @@ class RecordRulesTest {
             }));
   }
 
-  // ---- the usual fleets
 
   private static Fixtures.NodeWrightBuilder nw(Fixtures.PackageBuilder spec) {
     return aNodeWright("nw").with(spec);

@@ -19,8 +19,8 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A worked example of contract 05 §16: one compartment whose batches end as the example says, and
-/// what came of each.
+/// Simulates a rollout of one compartment, with scripted failures and blocked nodes, and records
+/// the size and score of each batch.
 final class RolloutExample {
 
   private final Compartments compartments;
@@ -31,11 +31,12 @@ final class RolloutExample {
   private Membership memory = new Membership(new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>());
   private Instant now = Fixtures.START;
 
-  /// A batch that was admitted and scored.
+  /// The result of one batch.
   ///
-  /// @param nodes admitted
-  /// @param score percent; -1 when it was not scored
-  /// @param progress of the compartment after it, percent
+  /// @param nodes the number of nodes admitted
+  /// @param score the success rate in percent; -1 if the batch was not scored
+  /// @param progress the percentage of the compartment's nodes that have completed or failed
+  ///   afterwards
   record Batch(int nodes, int score, int progress) {}
 
   private RolloutExample(Compartments compartments, int population) {
@@ -62,19 +63,19 @@ final class RolloutExample {
     return new RolloutExample(Compartments.flat(budget, population), population);
   }
 
-  /// So many nodes of that batch fail; the last ones by name.
+  /// Makes the last `count` nodes, by name, of that batch fail. Batches count from 1.
   RolloutExample failing(int batch, int count) {
     failures.put(batch, count);
     return this;
   }
 
-  /// So many nodes of that batch become blocked; the first ones by name.
+  /// Makes the first `count` nodes, by name, of that batch blocked. Batches count from 1.
   RolloutExample blocking(int batch, int count) {
     blocks.put(batch, count);
     return this;
   }
 
-  /// Runs until nothing is admitted any more: the pass that scores a batch admits the next one.
+  /// Runs until no more nodes are admitted. The step that scores a batch also admits the next one.
   RolloutExample run() {
     RolloutStep step = step();
     while (!step.admitted().isEmpty()) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The worked examples of batches: contract 05 §16.1 to §16.7.
+/// Worked examples of batch sizes, scores and stops for each strategy.
 class RolloutExamplesTest {
 
   @ParameterizedTest(name = "{0}")
@@ -28,21 +28,21 @@ class RolloutExamplesTest {
 
   static Stream<Arguments> ramps() {
     return Row.table(
-        ramp("X1", RolloutExample.of(linear(1, 1), 10), 1, 2, 3, 4),
-        ramp("R28", RolloutExample.of(linear(1, 1), new Budget.Count(4), 8), 1, 2, 3, 2),
-        ramp("X3", RolloutExample.of(linear(5, 5), 40), 5, 10, 15, 10),
-        ramp("R29", RolloutExample.of(exponential(1, 2), 20), 1, 2, 4, 8, 5),
-        ramp("X5", RolloutExample.of(exponential(2, 3), 50), 2, 6, 18, 24),
-        ramp("X6", RolloutExample.of(fixed(5), 12), 5, 5, 2),
-        ramp("without a policy", RolloutExample.flat(new Budget.Count(3), 8), 3, 3, 2),
+        ramp("linear 1+1 over 10 nodes", RolloutExample.of(linear(1, 1), 10), 1, 2, 3, 4),
+        ramp("linear 1+1 over 8 nodes with a budget of 4", RolloutExample.of(linear(1, 1), new Budget.Count(4), 8), 1, 2, 3, 2),
+        ramp("linear 5+5 over 40 nodes", RolloutExample.of(linear(5, 5), 40), 5, 10, 15, 10),
+        ramp("exponential 1x2 over 20 nodes", RolloutExample.of(exponential(1, 2), 20), 1, 2, 4, 8, 5),
+        ramp("exponential 2x3 over 50 nodes", RolloutExample.of(exponential(2, 3), 50), 2, 6, 18, 24),
+        ramp("fixed 5 over 12 nodes", RolloutExample.of(fixed(5), 12), 5, 5, 2),
+        ramp("a budget of 3 without a policy", RolloutExample.flat(new Budget.Count(3), 8), 3, 3, 2),
         ramp(
-            "without a strategy",
+            "a budget of 3 without a strategy",
             RolloutExample.of(new Strategy.None(), new Budget.Count(3), 8),
             3,
             3,
             2),
         row(
-            "ten percent of 25: twelve times two, then one",
+            "ten percent of 25 nodes admits twelve batches of two, then one node",
             () -> {
               List<Integer> sizes = new ArrayList<>(Collections.nCopies(12, 2));
               sizes.add(1);
@@ -51,13 +51,13 @@ class RolloutExamplesTest {
               assertEquals(sizes, example.run().sizes());
             }),
         ramp(
-            "the ceiling is no clamp",
+            "exponential 1x2 over 5 nodes with a budget of 2",
             RolloutExample.of(exponential(1, 2), new Budget.Count(2), 5),
             1,
             2,
             2),
         row(
-            "nor with nine nodes; it is reported as given",
+            "the budget is reported unchanged although a batch exceeds it",
             () -> {
               RolloutExample example =
                   RolloutExample.of(exponential(1, 2), new Budget.Count(2), 9).run();
@@ -114,7 +114,7 @@ class RolloutExamplesTest {
                         .run()
                         .batches())),
         row(
-            "past the safety limit a failed batch stops nothing and shrinks nothing",
+            "past the safety limit a failed batch does not stop the rollout",
             () -> {
               RolloutExample example =
                   RolloutExample.of(exponential(1, 2, new Thresholds(100, 1, 50)), 16)
@@ -137,7 +137,7 @@ class RolloutExamplesTest {
     Thresholds twice = new Thresholds(100, 2, 50);
     return Row.table(
         row(
-            "stopped after batch 3, 13 nodes never admitted",
+            "a failure in batch 3 stops the rollout, leaving 13 nodes unadmitted",
             () -> {
               RolloutExample example =
                   RolloutExample.of(exponential(1, 2, once), 20).failing(3, 1).run();
@@ -147,7 +147,7 @@ class RolloutExamplesTest {
               assertTrue(example.state().shouldStop());
             }),
         row(
-            "stopped by two failed batches in a row",
+            "two consecutive failed batches stop the rollout",
             () -> {
               RolloutExample example =
                   RolloutExample.of(linear(1, 1, twice), 40).failing(3, 1).failing(4, 1).run();
@@ -157,7 +157,7 @@ class RolloutExamplesTest {
               assertTrue(example.state().shouldStop());
             }),
         row(
-            "a passed batch between them breaks the streak",
+            "a successful batch resets the count of consecutive failures",
             () -> {
               RolloutExample example =
                   RolloutExample.of(linear(1, 1, twice), 40).failing(3, 1).failing(5, 1).run();
@@ -166,14 +166,14 @@ class RolloutExamplesTest {
               assertFalse(example.state().shouldStop());
             }),
         row(
-            "at the safety limit it does not stop",
+            "a failure that reaches the safety limit does not stop the rollout",
             () -> {
               RolloutExample example = RolloutExample.of(linear(1, 1, once), 2).failing(1, 1).run();
               assertEquals(List.of(batch(1, 0, 50), batch(1, 100, 100)), example.batches());
               assertFalse(example.state().shouldStop());
             }),
         row(
-            "with a safety limit of 100 it does",
+            "with a safety limit of 100 a failure at half way stops the rollout",
             () -> {
               RolloutExample example =
                   RolloutExample.of(linear(1, 1, new Thresholds(100, 1, 100)), 2)
@@ -187,11 +187,11 @@ class RolloutExamplesTest {
   static Stream<Arguments> thresholds() {
     return Row.table(
         row(
-            "four of five pass a threshold of 80",
+            "four successes out of five meet a threshold of 80",
             () -> assertFalse(scored(5, 80, 1, 0).state().lastBatchFailed())),
-        row("and miss one of 81", () -> assertTrue(scored(5, 81, 1, 0).state().lastBatchFailed())),
+        row("four successes out of five miss a threshold of 81", () -> assertTrue(scored(5, 81, 1, 0).state().lastBatchFailed())),
         row(
-            "a blocked member is left out: nine of nine",
+            "a blocked node is left out of the score",
             () -> {
               RolloutExample example = scored(10, 100, 0, 1);
               assertEquals(100, example.batches().getFirst().score());
@@ -199,14 +199,14 @@ class RolloutExamplesTest {
               assertEquals(10, example.state().lastBatchSize());
             }),
         row(
-            "one complete, one failed, one blocked: 50",
+            "one complete, one failed and one blocked node score 50",
             () -> {
               RolloutExample example = scored(3, 50, 1, 1);
               assertEquals(50, example.batches().getFirst().score());
               assertFalse(example.state().lastBatchFailed());
             }),
         row(
-            "a batch that is wholly blocked is not scored, others take its place",
+            "a batch whose nodes are all blocked is not scored, and other nodes replace them",
             () -> {
               RolloutExample example = RolloutExample.of(fixed(2), 4).blocking(1, 2).run();
               assertEquals(List.of(batch(2, -1, 0), batch(2, 100, 50)), example.batches());

@@ -28,7 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Selection, flat budgets, membership, node order, and order between NodeWrights: contract 05 §17.
+/// Node selection, interruption budgets, batch membership, node order, and ordering between
+/// NodeWrights.
 class RolloutRulesTest {
 
   private static final Taint NOT_READY = new Taint("node.kubernetes.io/not-ready", "", "NoExecute");
@@ -47,7 +48,7 @@ class RolloutRulesTest {
                 assertEquals(
                     List.of("n1", "n2", "n3", "n4", "n5"), fleet(5).settle().nodesAtWork())),
         row(
-            "a node relabelled into scope is enrolled",
+            "a node that is relabelled to match the selector starts",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -59,7 +60,7 @@ class RolloutRulesTest {
               assertEquals(List.of("n1"), fleet.nodesAtWork());
             }),
         row(
-            "an idle member relabelled out loses its entry",
+            "a batch member that is deselected between stages leaves the batch",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -73,7 +74,7 @@ class RolloutRulesTest {
               assertEquals("apply/complete", fleet.at("n1", "nw", "p|1.0.0"));
             }),
         row(
-            "the ignore label blocks an unfinished node and is named",
+            "the ignore label blocks an unfinished node, and a condition names it",
             () -> {
               TestFleet fleet =
                   new TestFleet().node(aNode("n1").ignored()).nodeWright(nw()).settle();
@@ -84,7 +85,7 @@ class RolloutRulesTest {
               assertTrue(fleet.condition("nw", "NodesIgnored").orElseThrow().holds());
             }),
         row(
-            "a member that is ignored gives up its slot, not its Job",
+            "an ignored batch member gives up its slot but keeps its Job",
             () -> {
               TestFleet fleet = fleet(3, new Budget.Count(1)).settle();
               assertEquals(List.of("n1"), fleet.nodesAtWork());
@@ -92,7 +93,7 @@ class RolloutRulesTest {
               assertEquals(List.of("n1", "n2"), fleet.nodesAtWork());
             }),
         row(
-            "un-ignored it resumes in its place, before new nodes",
+            "a node that is no longer ignored resumes before new nodes",
             () -> {
               TestFleet fleet = fleet(3, new Budget.Count(1)).settle();
               fleet.ignore("n1", true).settle().complete("n1", "p").settle();
@@ -103,7 +104,7 @@ class RolloutRulesTest {
               assertEquals("none", fleet.running("n3", "p"));
             }),
         row(
-            "a member that another NodeWright took its turn from waits for the one in its place",
+            "a node that yielded to another NodeWright waits for the node that took its slot",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -114,16 +115,16 @@ class RolloutRulesTest {
               assertEquals("apply", fleet.running("n1", "p"));
               fleet.nodeWright(other().priority(10).selecting("first", "yes"));
               fleet.complete("n1", "p").settle();
-              assertEquals("apply", fleet.running("n2", "p"), "n1 gave its place away");
+              assertEquals("apply", fleet.running("n2", "p"), "n1 gave up its slot");
               fleet.runToTheEndOf("n1");
               assertEquals("config/complete", fleet.at("n1", "other", "q|1.0.0"));
               assertEquals("apply/complete", fleet.at("n1", "nw", "p|1.0.0"));
-              assertEquals("none", fleet.running("n1", "p"), "n2 is at work");
+              assertEquals("none", fleet.running("n1", "p"), "n2 is in progress");
               fleet.runToTheEnd();
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "an ignored node holds an `all` barrier",
+            "with sequencing: all, an ignored node holds back later NodeWrights",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -136,7 +137,7 @@ class RolloutRulesTest {
               assertEquals(Status.WAITING, fleet.published("other").status());
             }),
         row(
-            "an untolerated taint blocks the node, which still counts",
+            "an untolerated taint blocks the node, which still counts as matched",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -151,7 +152,7 @@ class RolloutRulesTest {
               assertEquals(List.of(), fleet.nodesAtWork());
             }),
         row(
-            "tolerated, it is admitted",
+            "a tainted node is admitted once the taint is tolerated",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -175,7 +176,7 @@ class RolloutRulesTest {
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
-            "a member at work that turns NotReady keeps its slot",
+            "a running batch member that becomes NotReady keeps its slot",
             () -> {
               TestFleet fleet = fleet(2, new Budget.Count(1)).settle();
               fleet.taint("n1", NOT_READY).settle();
@@ -183,7 +184,7 @@ class RolloutRulesTest {
               assertEquals(List.of("n1"), fleet.nodesAtWork());
             }),
         row(
-            "so it does when its package gets another version meanwhile",
+            "a NotReady batch member keeps its slot across a version change",
             () -> {
               TestFleet fleet = fleet(2, new Budget.Count(1)).settle();
               fleet.taint("n1", NOT_READY);
@@ -193,7 +194,7 @@ class RolloutRulesTest {
               assertEquals(Status.WAITING, fleet.status("n2", "nw"));
             }),
         row(
-            "a NotReady node that is no member is not admitted",
+            "a NotReady node is not admitted",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").taint("n1", NOT_READY);
               fleet.nodeWright(nw()).settle();
@@ -201,7 +202,7 @@ class RolloutRulesTest {
               assertEquals(Status.BLOCKED, fleet.status("n1", "nw"));
             }),
         row(
-            "a member that failed for good and turns NotReady stays erroring",
+            "a permanently failed node stays erroring when it becomes NotReady",
             () -> {
               TestFleet fleet = fleet(1).settle();
               fail(fleet, "n1");
@@ -213,7 +214,7 @@ class RolloutRulesTest {
   static Stream<Arguments> budgets() {
     return Row.table(
         row(
-            "a Pod without its Job makes no member of its node, and nobody begins beside it",
+            "no node is admitted while the pod of a deleted Job uses up the budget",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -230,14 +231,14 @@ class RolloutRulesTest {
             "ten percent of five nodes is one",
             () -> assertEquals(1, ceiling(fleet(5, new Budget.Percent(10))))),
         row(
-            "ignored nodes count",
+            "ignored nodes count towards a percentage budget",
             () -> {
               TestFleet fleet = fleet(10, new Budget.Percent(25));
               fleet.ignore("n1", true).ignore("n2", true);
               assertEquals(2, ceiling(fleet));
             }),
         row(
-            "a count admits that many",
+            "a count budget admits that many nodes",
             () -> {
               TestFleet fleet = fleet(6, new Budget.Count(3)).settle();
               assertEquals(List.of("n1", "n2", "n3"), fleet.nodesAtWork());
@@ -251,7 +252,7 @@ class RolloutRulesTest {
               assertEquals(List.of("n2", "n3"), fleet.nodesAtWork());
             }),
         row(
-            "a failed member ends its part of the batch and stops nothing",
+            "a failed node counts as finished for its batch and does not stop the rollout",
             () -> {
               TestFleet fleet = fleet(6, new Budget.Count(3)).settle();
               fail(fleet, "n1");
@@ -270,7 +271,7 @@ class RolloutRulesTest {
               assertEquals(0, compartment(fleet).ceiling());
             }),
         row(
-            "a failed attempt that is retried ends nothing",
+            "a failed attempt that is being retried does not end the batch",
             () -> {
               TestFleet fleet = fleet(4, new Budget.Count(1)).settle();
               fleet.failAttempt("n1", "p").settle();
@@ -278,7 +279,7 @@ class RolloutRulesTest {
               assertEquals(1, compartment(fleet).batch().currentBatch());
             }),
         row(
-            "without a threshold it never stops",
+            "without a failure threshold a rollout never stops",
             () -> {
               TestFleet fleet = fleet(4, new Budget.Count(1)).settle();
               for (int i = 1; i <= 4; i++) {
@@ -288,7 +289,7 @@ class RolloutRulesTest {
               assertEquals(Status.ERRORING, fleet.published("nw").status());
             }),
         row(
-            "a batch that is wholly blocked is refilled under its number",
+            "a batch whose nodes are all blocked is refilled and keeps its number",
             () -> {
               TestFleet fleet = fleet(4, new Budget.Count(2)).settle();
               fleet.ignore("n1", true).ignore("n2", true).settle();
@@ -304,7 +305,7 @@ class RolloutRulesTest {
               assertFalse(compartment(fleet).batch().lastBatchFailed());
             }),
         row(
-            "a repeated pass admits and scores nothing twice",
+            "repeating a reconcile admits and scores nothing twice",
             () -> {
               TestFleet fleet = fleet(6, new Budget.Count(2)).settle();
               assertTrue(fleet.pass("nw").quiet());
@@ -314,7 +315,7 @@ class RolloutRulesTest {
               assertTrue(fleet.pass("nw").quiet());
             }),
         row(
-            "no stage starts before the membership is stored",
+            "no stage starts before the batch membership is stored",
             () -> {
               TestFleet fleet = fleet(2);
               fleet.pass("nw");
@@ -334,7 +335,7 @@ class RolloutRulesTest {
               assertEquals(List.of("n1", "n2"), fleet.settle().nodesAtWork());
             }),
         row(
-            "a node that joins waits for a batch only where not all may run at once",
+            "a new node waits for the next batch only if the budget is limited",
             () -> {
               TestFleet all = fleet(2).settle().nodes("n3").settle();
               assertEquals(List.of("n1", "n2", "n3"), all.nodesAtWork());
@@ -342,7 +343,7 @@ class RolloutRulesTest {
               assertEquals(List.of("n1", "n2"), two.nodesAtWork());
             }),
         row(
-            "who is through is taken from the membership by a write that nobody waits for",
+            "a finished node leaves the batch without an urgent status write",
             () -> {
               TestFleet fleet = fleet(3).settle().complete("n1", "p").settle().complete("n1", "p");
               for (int pass = 0; fleet.published("nw").nodePriority().size() == 3; pass++) {
@@ -354,7 +355,7 @@ class RolloutRulesTest {
               assertEquals(Set.of("n2", "n3"), fleet.published("nw").nodePriority().keySet());
             }),
         row(
-            "a version change never widens the set of running nodes",
+            "a version change respects the budget",
             () -> {
               TestFleet fleet = fleet(10, new Budget.Count(2)).runToTheEnd();
               fleet
@@ -365,7 +366,7 @@ class RolloutRulesTest {
               assertEquals(2, fleet.nodesAtWork().size());
             }),
         row(
-            "serial counts packages, not nodes",
+            "serial limits packages, not nodes",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -380,7 +381,7 @@ class RolloutRulesTest {
   static Stream<Arguments> nodeOrder() {
     return Row.table(
         row(
-            "a node's order stays while others complete",
+            "a node keeps its order number while others complete",
             () -> {
               TestFleet fleet = fleet(3).settle();
               fleet.runToTheEndOf("n1");
@@ -388,27 +389,27 @@ class RolloutRulesTest {
               assertEquals(1, order(fleet, "n2"));
             }),
         row(
-            "completed nodes leave the map and count in the offset",
+            "completed nodes leave nodePriority and increase nodeOrderOffset",
             () -> {
               TestFleet fleet = fleet(2).runToTheEnd();
               assertEquals(2, fleet.published("nw").nodeOrderOffset());
               assertTrue(fleet.published("nw").nodePriority().isEmpty());
             }),
         row(
-            "a node that joins later goes on counting",
+            "a node that joins later gets the next order number",
             () -> {
               TestFleet fleet = fleet(2).runToTheEnd().nodes("n3").settle();
               assertEquals(2, order(fleet, "n3"));
             }),
         row(
-            "a version change starts again at 0",
+            "a version change restarts the order at 0",
             () -> {
               TestFleet fleet = fleet(2).runToTheEnd();
               fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0"))).settle();
               assertEquals(0, fleet.built("n1", "p", Stage.UPGRADE).orElseThrow().nodeOrder());
             }),
         row(
-            "without a policy Pods have an order too",
+            "nodes get an order number even without a policy",
             () -> assertEquals(1, order(fleet(2).settle(), "n2"))),
         row(
             "a completed rollout resets its batches",
@@ -431,14 +432,14 @@ class RolloutRulesTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "other"));
             }),
         row(
-            "equal priorities go by name",
+            "equal priorities are ordered by name",
             () -> {
               TestFleet fleet = two(10, 10).settle();
               assertEquals("apply", fleet.running("n1", "p"), "nw comes before other");
               assertEquals("none", fleet.running("n1", "q"));
             }),
         row(
-            "`all` holds every node until all are complete",
+            "sequencing: all holds back later NodeWrights until every node is complete",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -451,7 +452,7 @@ class RolloutRulesTest {
               assertEquals(Status.WAITING, fleet.published("other").status());
             }),
         row(
-            "a node of it that is not seen any more holds until its own passes have dropped it",
+            "with sequencing: all, a deleted node holds back later NodeWrights until its own has reconciled",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -467,7 +468,7 @@ class RolloutRulesTest {
               assertEquals("apply", fleet.running("n1", "q"));
             }),
         row(
-            "also on nodes that it does not select",
+            "sequencing: all also holds back nodes that the NodeWright does not select",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -480,7 +481,7 @@ class RolloutRulesTest {
               assertEquals("none", fleet.running("n1", "q"));
             }),
         row(
-            "disabled, it holds nobody",
+            "a disabled NodeWright with sequencing: all holds back nothing",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -491,7 +492,7 @@ class RolloutRulesTest {
               assertEquals("apply", fleet.running("n1", "q"));
             }),
         row(
-            "a paused one holds its nodes even where it is complete",
+            "a paused NodeWright holds back later ones even on nodes where it is complete",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(nw().priority(10)).runToTheEnd();
@@ -502,7 +503,7 @@ class RolloutRulesTest {
               assertEquals("none", fleet.running("n1", "q"));
             }),
         row(
-            "and no others",
+            "a paused NodeWright does not hold back nodes that it does not select",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -515,7 +516,7 @@ class RolloutRulesTest {
               assertEquals("none", fleet.running("n1", "q"));
             }),
         row(
-            "ignored while it waits for order reads blocked",
+            "an ignored node that waits for an earlier NodeWright has the status blocked",
             () -> {
               TestFleet fleet = two(10, 20).settle().ignore("n1", true).settle();
               assertEquals(Status.BLOCKED, fleet.status("n1", "other"));
@@ -523,7 +524,7 @@ class RolloutRulesTest {
               assertEquals(Status.WAITING, fleet.status("n1", "other"));
             }),
         row(
-            "a node that waits for order takes no place in a batch",
+            "a node that waits for an earlier NodeWright takes no slot in a batch",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -535,7 +536,7 @@ class RolloutRulesTest {
               assertEquals("apply", fleet.running("n2", "q"));
             }),
         row(
-            "deleted, it holds the nodes where it has something to uninstall, and no others",
+            "a terminating NodeWright holds back only the nodes where it has something to uninstall",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -543,7 +544,7 @@ class RolloutRulesTest {
                       .nodeWright(removable().budget(new Budget.Count(1)))
                       .nodeWright(other().priority(20))
                       .settle();
-              fleet.complete("n1", "p").settle(); // not done there, and not begun on n2
+              fleet.complete("n1", "p").settle(); // n1 is incomplete and n2 has not started
               fleet.delete("nw").settle();
               fleet.complete("n1", "p").settle();
               assertEquals("uninstall", fleet.running("n1", "p"));
@@ -554,7 +555,7 @@ class RolloutRulesTest {
               assertEquals("apply", fleet.running("n1", "q"));
             }),
         row(
-            "deleted with a record that cannot be read, it holds that node until it can",
+            "a terminating NodeWright holds back a node until its record is readable",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(removable()).runToTheEnd();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON"));
@@ -565,7 +566,7 @@ class RolloutRulesTest {
               assertEquals("apply", fleet.complete("n1", "p").settle().running("n1", "q"));
             }),
         row(
-            "paused in mid-stage it keeps slot and entry",
+            "a node that is paused during a stage keeps its slot",
             () -> {
               TestFleet fleet = fleet(2, new Budget.Count(1)).settle();
               fleet.edit("nw", nw().budget(new Budget.Count(1)).paused()).settle();
@@ -573,7 +574,7 @@ class RolloutRulesTest {
               assertTrue(fleet.published("nw").nodePriority().containsKey("n1"));
             }),
         row(
-            "disabled in mid-stage the Job ends and nothing follows",
+            "after disabling, the running Job finishes and no further stage starts",
             () -> {
               TestFleet fleet = fleet(1).settle().edit("nw", nw().disabled()).settle();
               fleet.complete("n1", "p").settle();
@@ -581,7 +582,6 @@ class RolloutRulesTest {
             }));
   }
 
-  // ---- the usual fleets
 
   private static Fixtures.NodeWrightBuilder nw() {
     return aNodeWright("nw").with(aPackage("p", "1.0.0"));

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The runtime-required taint, new nodes, the cordon that follows, and what a reboot does to them:
-/// contract 05 §13, §14, §17; 04 §15.
+/// Adding and removing the runtime-required taint, the optional cordon after it, and the effect of
+/// reboots.
 class RuntimeRequiredTest {
 
   private static final Taint TAINT = Fixtures.settings().runtimeRequiredTaint();
@@ -42,7 +42,7 @@ class RuntimeRequiredTest {
   static Stream<Arguments> removal() {
     return Row.table(
         row(
-            "a node loses its taint when it is complete, whatever the others do",
+            "a node loses the taint when it completes, regardless of other nodes",
             () -> {
               TestFleet fleet = gated("n1", "n2").nodeWright(nw()).settle();
               fleet.runToTheEndOf("n1");
@@ -50,7 +50,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(TAINT), fleet.view("n2").taints());
             }),
         row(
-            "it stays while one of two is not complete, and says for whom",
+            "the taint stays while one of two NodeWrights is incomplete, and the wait reason names it",
             () -> {
               TestFleet fleet =
                   gated("n1").nodeWright(nw()).nodeWright(other().paused()).runToTheEnd();
@@ -64,7 +64,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "a paused one keeps it also where it is complete",
+            "a paused NodeWright keeps the taint even on a complete node",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(nw()).runToTheEnd().taint("n1", TAINT);
@@ -74,7 +74,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "a disabled one is left out; where only that is left the taint stays",
+            "a disabled NodeWright is ignored, but the taint stays if no other one requires it",
             () -> {
               TestFleet fleet =
                   gated("n1").nodeWright(nw().disabled()).nodeWright(plain()).runToTheEnd();
@@ -83,7 +83,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "the legacy taint is tolerated, goes at completion, and adds no other",
+            "the legacy taint is tolerated and removed on completion, and no new taint is added",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").taint("n1", LEGACY);
               fleet.nodeWright(nw().autoTainting()).settle();
@@ -93,7 +93,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "both go in one write, and what others put there stays",
+            "both taints are removed in one write, and other taints stay",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(nw().autoTainting()).runToTheEnd();
@@ -101,7 +101,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(FOREIGN), fleet.view("n1").taints());
             }),
         row(
-            "a taint with another key, value or effect is never taken off",
+            "a taint with another key, value or effect is never removed",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw()).runToTheEnd();
               Taint value = new Taint(TAINT.key(), "other", TAINT.effect());
@@ -110,7 +110,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(FOREIGN, value, effect), fleet.view("n1").taints());
             }),
         row(
-            "a taint that waits for nobody stays",
+            "the taint stays if no runtime-required NodeWright selects the node",
             () -> {
               TestFleet fleet =
                   gated("n1")
@@ -121,19 +121,19 @@ class RuntimeRequiredTest {
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
             }),
         row(
-            "it goes once the one that was not complete is deleted",
+            "the taint is removed once the incomplete NodeWright is deleted",
             () -> {
               TestFleet fleet =
                   gated("n1").nodeWright(nw()).nodeWright(other().paused()).runToTheEnd();
               fleet.delete("other");
               fleet.pass("nw");
-              assertEquals(List.of(TAINT), fleet.view("n1").taints()); // until it is gone
+              assertEquals(List.of(TAINT), fleet.view("n1").taints()); // the deleted NodeWright still exists
               fleet.settle();
               assertFalse(fleet.exists("other"));
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "with all of them deleted it stays",
+            "the taint stays if every NodeWright is deleted",
             () -> {
               TestFleet fleet = gated("n1").nodeWright(nw()).settle();
               fleet.delete("nw").runToTheEnd();
@@ -145,7 +145,7 @@ class RuntimeRequiredTest {
   static Stream<Arguments> newNodes() {
     return Row.table(
         row(
-            "a new node gets taint and mark in one write, before anything else",
+            "a new node is tainted and annotated in one write, before anything else",
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw().autoTainting()).settle();
               fleet.nodeWright(plain()).settle().nodes("n1");
@@ -164,7 +164,7 @@ class RuntimeRequiredTest {
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "also while paused, and not while disabled",
+            "a paused NodeWright taints new nodes, but a disabled one does not",
             () -> {
               assertEquals(
                   List.of(TAINT),
@@ -174,14 +174,14 @@ class RuntimeRequiredTest {
                   taintsOfNewNode(new TestFleet().nodeWright(nw().autoTainting().disabled())));
             }),
         row(
-            "a node that carries anything of ours is not new",
+            "a node that has any of the operator's annotations is not new",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(plain()).runToTheEnd();
               fleet.nodeWright(nw().autoTainting()).settle();
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "where the taint is denied the node is in no count and holds nobody back",
+            "a node whose taint is rejected is not counted in the status, and the taint is retried",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -196,13 +196,13 @@ class RuntimeRequiredTest {
               assertEquals(Status.IN_PROGRESS, fleet.published("nw").status());
               assertEquals(0, fleet.published("nw").nodeStatus().size());
               assertTrue(fleet.view("n1").untouched());
-              assertFalse(fleet.pass("nw").nodes().isEmpty()); // tried again in each pass
+              assertFalse(fleet.pass("nw").nodes().isEmpty()); // retried in every reconcile
               fleet.node(aNode("n2").label("old", "yes"));
               fleet.denyTaints(false).settle();
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
             }),
         row(
-            "after a reset from the command line it is not tainted again",
+            "a node is not tainted again after a reset",
             () -> {
               TestFleet fleet =
                   new TestFleet().nodes("n1").nodeWright(nw().autoTainting()).runToTheEnd();
@@ -217,11 +217,11 @@ class RuntimeRequiredTest {
                     List.of(),
                     taintsOfNewNode(new TestFleet().nodeWright(plain().autoTainting())))),
         row(
-            "the node is new for the one that selects it, once",
+            "a new node that two NodeWrights select is tainted once",
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw().autoTainting());
               fleet.nodeWright(other().autoTainting()).settle().nodes("n1");
-              fleet.pass("other"); // the first in the order writes
+              fleet.pass("other"); // only the first NodeWright in order adds the taint
               assertEquals(List.of(), fleet.view("n1").taints());
               fleet.settle();
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
@@ -231,7 +231,7 @@ class RuntimeRequiredTest {
   static Stream<Arguments> cordon() {
     return Row.table(
         row(
-            "the write that takes the taint off cordons where that is asked for",
+            "with runtimeRequiredCordonAfter the node is cordoned when the taint is removed",
             () -> {
               TestFleet fleet =
                   gated("n1").nodeWright(nw().cordoningAfter()).nodeWright(other()).runToTheEnd();
@@ -240,7 +240,7 @@ class RuntimeRequiredTest {
               assertTrue(fleet.view("n1").persistentCordon());
             }),
         row(
-            "an own cordon is given back before, not after",
+            "releasing the interrupt's cordon does not undo runtimeRequiredCordonAfter",
             () -> {
               TestFleet fleet = gated("n1").nodeWright(rebooting().cordoningAfter()).runToTheEnd();
               assertEquals(List.of(), fleet.view("n1").taints());
@@ -248,7 +248,7 @@ class RuntimeRequiredTest {
               assertTrue(fleet.view("n1").persistentCordon());
             }),
         row(
-            "a node without the taint is not cordoned, nor one whose NodeWright gates nothing",
+            "runtimeRequiredCordonAfter has no effect without the taint or without runtimeRequired",
             () -> {
               TestFleet untainted =
                   new TestFleet().nodes("n1").nodeWright(nw().cordoningAfter()).runToTheEnd();
@@ -258,7 +258,7 @@ class RuntimeRequiredTest {
               assertFalse(gates.view("n1").unschedulable());
             }),
         row(
-            "lifted by somebody, the mark goes and it is not cordoned again",
+            "after a user uncordons the node, the annotation is removed and it is not cordoned again",
             () -> {
               TestFleet fleet = gated("n1").nodeWright(nw().cordoningAfter()).runToTheEnd();
               fleet.cordon("n1", false).settle();
@@ -277,7 +277,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "record and Jobs go, the cordon stays, the boot ID is stored last",
+            "a reboot removes the records, keeps the cordon and stores the boot ID last",
             () -> {
               TestFleet fleet = done(true).cordonOf("n1", "nw", true).reboot("n1");
               fleet.edit("nw", nw());
@@ -290,7 +290,7 @@ class RuntimeRequiredTest {
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
             }),
         row(
-            "a reset that is lost is done again before the boot ID is stored",
+            "a lost reset is repeated before the boot ID is stored",
             () -> {
               TestFleet fleet = done(true).edit("nw", nw()).settle().reboot("n1").killAfter(0);
               fleet.pass("nw");
@@ -300,7 +300,7 @@ class RuntimeRequiredTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "the taint is back before the reset, and goes after the re-run",
+            "the taint is restored before the reset and removed after the rerun",
             () -> {
               TestFleet fleet = done(true).reboot("n1");
               fleet.pass("nw");
@@ -316,7 +316,7 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "where the taint is denied the record stays, nothing starts, the slot is kept",
+            "if the taint is rejected after a reboot, the node keeps its record and slot and starts nothing",
             () -> {
               TestFleet fleet =
                   new TestFleet()
@@ -341,14 +341,14 @@ class RuntimeRequiredTest {
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
-            "a first sight stores the boot ID and resets nothing",
+            "a node's first boot ID is stored and resets nothing",
             () -> {
               TestFleet fleet = done(true);
               assertEquals("boot-n1", fleet.published("nw").nodeBootIds().get("n1"));
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
-            "an own reboot that the host forgot is recorded complete without a Job",
+            "when a package's own reboot causes a reapply, the node is not rebooted again",
             () -> {
               TestFleet fleet =
                   new TestFleet().settings(reapply(true)).nodes("n1").nodeWright(rebooting());
@@ -366,7 +366,7 @@ class RuntimeRequiredTest {
               assertTrue(fleet.jobs().stream().noneMatch(job -> job.key().stage().isInterrupt()));
             }),
         row(
-            "config that the host has not booted with reboots again",
+            "a later config change reboots the node again",
             () -> {
               TestFleet fleet =
                   new TestFleet().settings(reapply(true)).nodes("n1").nodeWright(rebooting());

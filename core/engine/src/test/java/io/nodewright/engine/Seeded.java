@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Random inputs for a property. The seeds are fixed, and a failure names its own.
+/// Random inputs for property tests. The seeds are fixed, and a failure reports its seed.
 public final class Seeded {
   private final Random random;
 
@@ -16,7 +16,7 @@ public final class Seeded {
     random = new Random(new SplittableRandom(seed).nextLong());
   }
 
-  /// Checks a property with that many seeds.
+  /// Runs the property once for each seed from 0 to `seeds - 1`.
   public static void check(int seeds, Consumer<Seeded> property) {
     for (int seed = 0; seed < seeds; seed++) {
       try {
@@ -31,7 +31,7 @@ public final class Seeded {
     return random;
   }
 
-  /// A number within the inclusive bounds; one in five is a bound.
+  /// A number from `min` to `max`, inclusive. One time in five it is one of the two bounds.
   public int between(int min, int max) {
     return switch (random.nextInt(10)) {
       case 0 -> min;
@@ -48,7 +48,7 @@ public final class Seeded {
     return Stream.generate(element).limit(between(minSize, maxSize)).toList();
   }
 
-  /// One to three of the characters.
+  /// A string of one to three characters drawn from `characters`.
   public String word(String characters) {
     return String.join(
         "",

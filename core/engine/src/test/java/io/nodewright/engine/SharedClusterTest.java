@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Behaviour towards other controllers' nodes, pods, cordons and deletions.
+/// Coexistence with other controllers' nodes, pods, cordons and deletions.
 class SharedClusterTest {
   private static final Taint GATE = Fixtures.settings().runtimeRequiredTaint();
 
@@ -140,12 +140,12 @@ class SharedClusterTest {
     assertEquals(List.of(), fleet.delete("y").delete("z").settle().view("n1").taints());
   }
 
-  static Stream<Fixtures.NodeWrightBuilder> noLongerGating() {
+  static Stream<Fixtures.NodeWrightBuilder> editsThatEndTheNeedForTheTaint() {
     return Stream.of(rebooting("nw"), gating("nw").selecting("gpu", "yes"));
   }
 
   @ParameterizedTest
-  @MethodSource("noLongerGating")
+  @MethodSource("editsThatEndTheNeedForTheTaint")
   void ourTaintGoesWhenAnEditEndsTheNeed(Fixtures.NodeWrightBuilder edited) {
     assertEquals(
         List.of(),

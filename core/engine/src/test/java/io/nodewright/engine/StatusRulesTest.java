@@ -26,20 +26,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The tables of contract 02 §7.
+/// Precedence rules for the status of a node and of a NodeWright, and the messages of their
+/// conditions.
 class StatusRulesTest {
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("table7_1")
+  @MethodSource("nodeStatuses")
   void nodeStatus(String rule, NodeStatusRule node, Status expected) {
     assertEquals(expected, node.status());
   }
 
-  /// Each row holds together with every row below it: the first one wins.
-  static Stream<Arguments> table7_1() {
+  /// `from(n)` makes the nth condition and all lower-priority ones true, so each case checks
+  /// precedence.
+  static Stream<Arguments> nodeStatuses() {
     return Stream.of(
         arguments("unreadable", from(1), UNKNOWN),
-        arguments("paused, complete nodes too", from(2), PAUSED),
+        arguments("paused, even if complete", from(2), PAUSED),
         arguments("complete", from(3), COMPLETE),
         arguments("disabled", from(4), DISABLED),
         arguments("ignored", from(5), BLOCKED),
@@ -48,7 +50,7 @@ class StatusRulesTest {
             new NodeStatusRule(false, false, false, false, false, true, true, false, true, true),
             BLOCKED),
         arguments("a failure outranks a taint", from(6), ERRORING),
-        arguments("waits for order", from(7), WAITING),
+        arguments("waiting for an earlier NodeWright", from(7), WAITING),
         arguments("timed out", from(8), ERRORING),
         arguments("policy missing", from(9), UNKNOWN),
         arguments("begun", from(10), IN_PROGRESS),
@@ -62,7 +64,7 @@ class StatusRulesTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("table7_2")
+  @MethodSource("rollUps")
   void rollUp(
       String rule,
       boolean paused,
@@ -76,8 +78,7 @@ class StatusRulesTest {
         expected, new RollUp(paused, disabled, policyMissing, barrier, nodes, all).status());
   }
 
-  /// The worked truth table of 02 §7.2.
-  static Stream<Arguments> table7_2() {
+  static Stream<Arguments> rollUps() {
     return Stream.of(
         up("no node", List.of(), COMPLETE),
         up("all complete", List.of(COMPLETE, COMPLETE, COMPLETE), COMPLETE),
@@ -97,9 +98,9 @@ class StatusRulesTest {
         arguments("disabled, all complete", false, true, false, false, List.of(COMPLETE), COMPLETE),
         arguments(
             "policy missing", false, false, true, false, List.of(COMPLETE, COMPLETE), BLOCKED),
-        arguments("behind a barrier", false, false, false, true, List.of(WAITING), WAITING),
+        arguments("waiting for an earlier NodeWright with sequencing: all", false, false, false, true, List.of(WAITING), WAITING),
         arguments(
-            "behind a barrier while one works",
+            "waiting for an earlier NodeWright while a node is in progress",
             false,
             false,
             false,

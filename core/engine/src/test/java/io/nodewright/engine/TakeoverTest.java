@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Node state that another operator left.
+/// Taking over node state that was written by another operator.
 class TakeoverTest {
-  @ParameterizedTest(name = "beside {0} at {1}, {2}, on a node that is {3}")
+  @ParameterizedTest(name = "with another record {0} at {1}, {2}, on a node that is {3}")
   @CsvSource({
     "p|1.0.1, UPGRADE, IN_PROGRESS, COMPLETE",
     "p|1.0.1, UPGRADE, ERRORING, COMPLETE",

@@ -65,8 +65,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// A fleet in memory that takes the engine's decisions at once: enough of an API server to write a
-/// rule as given, when, then. Every write is checked for what it was decided on.
+/// An in-memory cluster for engine tests. It applies each decision's actions immediately, and fails
+/// the test if a write is based on stale state. Jobs run only when the test completes or fails
+/// them.
 public final class TestFleet {
 
   private Engine engine = new Engine();
@@ -81,7 +82,7 @@ public final class TestFleet {
   private final List<Action> taken = new ArrayList<>();
   private final TestPods pods = new TestPods();
   private final SortedMap<String, String> busy = new TreeMap<>();
-  private final SortedMap<String, SortedMap<String, String>> told = new TreeMap<>();
+  private final SortedMap<String, SortedMap<String, String>> emittedEvents = new TreeMap<>();
   private final SortedMap<JobKey, InterruptJob> interrupts =
       new TreeMap<>(Comparator.comparing(JobKey::toString));
   private final SortedMap<JobKey, StageJob> built =
@@ -156,7 +157,7 @@ public final class TestFleet {
     return this;
   }
 
-  /// The node comes back with another boot ID.
+  /// Gives the node a new boot ID.
   public TestFleet reboot(String node) {
     return change(
         node, view -> view.toBuilder().resourceVersion(next()).bootId("boot-" + next()).build());
@@ -195,22 +196,23 @@ public final class TestFleet {
     return this;
   }
 
-  // ---- time and passes
+  // ---- Time and reconciles
 
   public TestFleet wait(Duration duration) {
     now = now.plus(duration);
     return this;
   }
 
-  /// One pass of one NodeWright; its actions are taken. What earlier passes worked out is used, and
-  /// never changes the decision: that is looked at in every pass of every test.
+  /// Reconciles one NodeWright once and applies the actions. Also asserts that the decision is the
+  /// same without the [DecisionCache], and that an idle decision does not change before its requeue
+  /// time.
   public Decision pass(String nodeWright) {
     now = now.plusMillis(10);
     last = engine.decide(snapshot(), nodeWright, now, memory, maxStarts);
     assertEquals(
         engine.decide(snapshot(), nodeWright, now, new DecisionCache(), maxStarts),
         last,
-        "the decision without memory");
+        "the uncached decision");
     if (last.quiet()) {
       Decision later =
           engine.decide(
@@ -221,7 +223,7 @@ public final class TestFleet {
               maxStarts);
       assertEquals(last, later.withRequeueAt(last.requeueAt()), "the decision until its deadline");
     }
-    told.put(nodeWright, last.emittedEvents());
+    emittedEvents.put(nodeWright, last.emittedEvents());
     slotsWanted.put(nodeWright, last.slotsWanted());
     taken.clear();
     for (Action action : all(last)) {
@@ -239,7 +241,8 @@ public final class TestFleet {
     return all;
   }
 
-  /// The actions up to a denied taint or a refused dry-run eviction, either of which ends a list.
+  /// The actions up to a denied taint or a denied dry-run eviction, either of which ends a
+  /// sequence.
   private List<Action> untilDenied(List<Action> list) {
     List<Action> run = new ArrayList<>();
     for (Action action : list) {
@@ -254,13 +257,13 @@ public final class TestFleet {
     return run;
   }
 
-  /// Whether the API server refuses to taint nodes.
+  /// Sets whether the API server rejects taint patches.
   public TestFleet denyTaints(boolean denied) {
     taintsDenied = denied;
     return this;
   }
 
-  /// Passes of all NodeWrights until none has anything to do.
+  /// Reconciles all NodeWrights and MaintenancePolicies until none has anything to do.
   public TestFleet settle() {
     for (int i = 0; i < 60; i++) {
       boolean quiet = true;
@@ -278,7 +281,7 @@ public final class TestFleet {
     throw new AssertionError("not quiet after 60 rounds; last decision: " + last);
   }
 
-  /// Runs all Jobs to their end and settles, until nothing is left to do.
+  /// Alternates between settling and completing every running Job, until none is left.
   public TestFleet runToTheEnd() {
     for (int i = 0; i < 400; i++) {
       settle();
@@ -292,7 +295,7 @@ public final class TestFleet {
     throw new AssertionError("no end after 400 rounds");
   }
 
-  /// As [#runToTheEnd], for the Jobs of one node.
+  /// Like [#runToTheEnd], but completes only the Jobs on one node.
   public TestFleet runToTheEndOf(String node) {
     for (int i = 0; i < 400; i++) {
       settle();
@@ -308,28 +311,29 @@ public final class TestFleet {
     throw new AssertionError("no end after 400 rounds");
   }
 
-  /// The operator is killed after that many more actions; what was left of that pass is lost.
+  /// Simulates an operator crash after that many more actions. The rest of that reconcile is
+  /// dropped.
   public TestFleet killAfter(int actions) {
     leftToLive = actions;
     return this;
   }
 
-  /// Whether the kill of [#killAfter] has come.
+  /// Whether the crash scheduled by [#killAfter] has happened.
   public boolean killed() {
     return leftToLive < 0;
   }
 
-  /// What a package's ConfigMap delivers.
+  /// The data in a package's ConfigMap. `key` is `name|version`.
   public SortedMap<String, String> delivered(String nodeWright, String key) {
     return Optional.ofNullable(configMaps.get(nodeWright + "-" + key)).orElseThrow().data();
   }
 
-  /// Whether the gate of a package's config is marked as open.
+  /// Whether the package's ConfigMap has the `config-gate: open` annotation.
   public boolean gateOpen(String nodeWright, String key) {
     return Optional.ofNullable(configMaps.get(nodeWright + "-" + key)).orElseThrow().gateOpen();
   }
 
-  /// Somebody edits a package's ConfigMap by hand.
+  /// Simulates a manual edit of a package's ConfigMap.
   public TestFleet editConfigMap(String nodeWright, String key, SortedMap<String, String> data) {
     ConfigMapView map = Optional.ofNullable(configMaps.get(nodeWright + "-" + key)).orElseThrow();
     replace(map, data, map.gateOpen());
@@ -358,7 +362,7 @@ public final class TestFleet {
     return this;
   }
 
-  /// A package's ConfigMap comes back from a backup, without its owner.
+  /// Simulates restoring a package's ConfigMap from a backup, which drops its owner reference.
   public TestFleet restoreConfigMap(
       String nodeWright, PackageRef ref, SortedMap<String, String> data) {
     String name = nodeWright + "-" + ref.key();
@@ -385,7 +389,7 @@ public final class TestFleet {
         new HashMap<>(refusals),
         new TreeMap<>(busy),
         pods.seenOn(nodes.keySet(), nodeWrights.values()),
-        new TreeMap<>(told),
+        new TreeMap<>(emittedEvents),
         new TreeMap<>(maintenance));
   }
 
@@ -393,9 +397,9 @@ public final class TestFleet {
     return last;
   }
 
-  // ---- what the cluster and people do
+  // ---- Changes made by the cluster and by users
 
-  /// The unfinished Job of that package on the node completes.
+  /// Completes the package's unfinished Job on the node.
   public TestFleet complete(String node, String packageName) {
     return end(
         node,
@@ -403,12 +407,13 @@ public final class TestFleet {
         job -> with(job, new JobPhase.Complete(now), job.attempts(), job.failedAttempts()));
   }
 
-  /// One attempt fails by exit code 1; the Job goes on.
+  /// Fails one attempt with exit code 1. The Job keeps retrying.
   public TestFleet failAttempt(String node, String packageName) {
     return attempt(node, packageName, 1, "Error", false, false);
   }
 
-  /// An attempt that ended in the given way.
+  /// Adds a failed pod to the package's Job. A negative `exitCode` means that no container
+  /// terminated, and `reason` is then the pod's.
   public TestFleet attempt(
       String node,
       String packageName,
@@ -450,7 +455,7 @@ public final class TestFleet {
         });
   }
 
-  /// A Pod of the Job waits for an image.
+  /// Gives the Job a pending pod whose first container is waiting for `reason`.
   public TestFleet waiting(String node, String packageName, String reason) {
     return end(
         node,
@@ -478,7 +483,7 @@ public final class TestFleet {
                 job.failedAttempts()));
   }
 
-  /// The Job's budget is spent.
+  /// Marks the Job as failed with `reason`, such as `BackoffLimitExceeded`.
   public TestFleet failJob(String node, String packageName, String reason) {
     return end(
         node,
@@ -496,7 +501,7 @@ public final class TestFleet {
     return this;
   }
 
-  /// Deleted Jobs stay, terminating, until [#deletionsEnd]: as long as their Pods do.
+  /// Keeps deleted Jobs terminating until [#deletionsEnd], as if their pods were still running.
   public TestFleet deletionsTakeTime() {
     slowDeletes = true;
     return this;
@@ -507,20 +512,20 @@ public final class TestFleet {
     return this;
   }
 
-  /// The status of the NodeWright is lost.
+  /// Erases the NodeWright's status.
   public TestFleet loseStatus(String nodeWright) {
     NodeWrightView seen = nodeWright(nodeWright);
     change(seen, seen.finalizer(), seen.operatorVersion(), PublishedStatus.NONE);
     return this;
   }
 
-  /// The command line's `deployment-policy reset` (05 §9).
+  /// Simulates `kubectl nodewright deployment-policy reset`.
   public TestFleet resetBatches(String nodeWright) {
     PublishedStatus status = published(nodeWright);
     return restart(nodeWright, status.nodePriority(), status.nodeOrderOffset(), status.nodeOrder());
   }
 
-  /// What the command line's `reset` does to the rollout (05 §9).
+  /// Simulates what `kubectl nodewright reset` does to the NodeWright's status.
   public TestFleet resetRollout(String nodeWright) {
     return restart(nodeWright, new TreeMap<>(), 0, new TreeMap<>());
   }
@@ -563,7 +568,7 @@ public final class TestFleet {
     return this;
   }
 
-  /// The package's Job is taken away, and its Pod goes on until [#deletionsEnd].
+  /// Deletes the package's Job but leaves its pod running until [#deletionsEnd].
   public TestFleet loseJob(String node, String packageName) {
     return end(
         node,
@@ -673,7 +678,7 @@ public final class TestFleet {
             withRecord(view, nodeWright, TestRecords.withState(view.record(nodeWright), state)));
   }
 
-  /// Sets a recorded entry by hand, as a person or an older operator might.
+  /// Writes a package record directly, as a user or an older operator might.
   public TestFleet entry(
       String node, String nodeWright, String key, Stage stage, StageState state) {
     PackageRef ref = PackageRef.parse(key);
@@ -706,7 +711,7 @@ public final class TestFleet {
     return this;
   }
 
-  // ---- what a test asks
+  // ---- Queries
 
   public NodeView view(String node) {
     return Optional.ofNullable(nodes.get(node)).orElseThrow();
@@ -726,7 +731,7 @@ public final class TestFleet {
         : new TreeMap<>();
   }
 
-  /// `stage/state` of an entry; `none` when it is absent.
+  /// The package record's `stage/state`, or `none` if there is no record.
   public String at(String node, String nodeWright, String key) {
     PackageRecord record = entries(node, nodeWright).get(PackageRef.parse(key));
     return record == null ? "none" : record.stage().word() + "/" + record.state().word();
@@ -767,7 +772,7 @@ public final class TestFleet {
         .findFirst();
   }
 
-  /// The unfinished Job's stage; `none` when there is none.
+  /// The stage of the package's unfinished Job, or `none`.
   public String running(String node, String packageName) {
     return job(node, packageName).map(job -> job.key().stage().word()).orElse("none");
   }
@@ -789,7 +794,7 @@ public final class TestFleet {
         .findFirst();
   }
 
-  /// What the package's ConfigMap delivered when the latest Job of that stage was made.
+  /// The data in the package's ConfigMap when the latest Job of that stage was created.
   public SortedMap<String, String> configOfJob(String node, String packageName, Stage stage) {
     return configOfJobs.entrySet().stream()
         .filter(entry -> entry.getKey().node().equals(node))
@@ -812,7 +817,8 @@ public final class TestFleet {
     return verdictOf(node, packageName).map(Verdict::reason).map(Enum::name).orElse("none");
   }
 
-  /// What the last pass said of that package there.
+  /// Why the package is waiting on the node, according to the last reconcile. An empty
+  /// `packageName` selects the node's own reason.
   public Optional<Verdict> verdictOf(String node, String packageName) {
     return last.verdicts().stream()
         .filter(v -> v.node().equals(node) && v.packageName().equals(packageName))
@@ -823,7 +829,7 @@ public final class TestFleet {
     return now;
   }
 
-  // ---- taking actions
+  // ---- Applying actions
 
   private void take(Action action) {
     taken.add(action);
@@ -856,8 +862,8 @@ public final class TestFleet {
       case Action.SuspendJob(JobFacts seen, boolean suspend) -> suspend(seen.name(), suspend);
       case Action.MarkJobProcessed(JobFacts seen, Duration _) ->
           jobs.computeIfPresent(seen.name(), (_, job) -> processed(job, true));
-      case Action.NoteOnJob(JobFacts seen, SortedSet<String> told) ->
-          jobs.computeIfPresent(seen.name(), (_, job) -> told(job, told));
+      case Action.NoteOnJob(JobFacts seen, SortedSet<String> notes) ->
+          jobs.computeIfPresent(seen.name(), (_, job) -> withNotes(job, notes));
       case Action.PruneAttempt(String pod, String _) -> prune(pod);
       case Action.CreateConfigMap(NodeWrightView owner, var spec) ->
           configMaps.put(
@@ -915,7 +921,7 @@ public final class TestFleet {
       NodeWrightView seen, boolean finalizer, String version, PublishedStatus status) {
     NodeWrightView current = nodeWright(seen.name());
     if (!current.resourceVersion().equals(seen.resourceVersion())) {
-      throw new AssertionError("two conditional writes of one object in one pass: " + taken);
+      throw new AssertionError("two conditional writes of one object in one reconcile: " + taken);
     }
     nodeWrights.put(
         seen.name(),
@@ -927,7 +933,8 @@ public final class TestFleet {
             .build());
   }
 
-  /// A create that meets one without an owner takes it over as it is.
+  /// The data of an existing ConfigMap. A create adopts an ownerless ConfigMap without changing its
+  /// data.
   private Optional<SortedMap<String, String>> dataOf(String name) {
     return Optional.ofNullable(configMaps.get(name)).map(ConfigMapView::data);
   }
@@ -940,7 +947,7 @@ public final class TestFleet {
       ConfigMapView seen, SortedMap<String, String> data, boolean gateOpen, FirstNode claim) {
     ConfigMapView current = configMaps.get(seen.name());
     if (current == null || !current.resourceVersion().equals(seen.resourceVersion())) {
-      throw new AssertionError("replaced on stale facts: " + seen);
+      throw new AssertionError("replaced from a stale view: " + seen);
     }
     configMaps.put(
         seen.name(),
@@ -956,8 +963,8 @@ public final class TestFleet {
     return j.toBuilder().deleting(true).build();
   }
 
-  private static JobFacts told(JobFacts j, SortedSet<String> told) {
-    return j.toBuilder().notes(told).build();
+  private static JobFacts withNotes(JobFacts j, SortedSet<String> notes) {
+    return j.toBuilder().notes(notes).build();
   }
 
   private void create(StageJob job) {
@@ -986,7 +993,7 @@ public final class TestFleet {
     }
     if (jobs.values().stream()
         .anyMatch(each -> each.key().node().equals(key.node()) && each.active())) {
-      throw new AssertionError("an interrupt beside other work: " + name);
+      throw new AssertionError("an interrupt while another Job is active: " + name);
     }
     if (!view(key.node()).unschedulable()) {
       throw new AssertionError("an interrupt on a schedulable node: " + name);
@@ -1011,9 +1018,9 @@ public final class TestFleet {
         .build();
   }
 
-  /// The container of the interrupt stands like that.
+  /// Gives the Job a single pod whose interrupt container has the given state and restart count.
   public TestFleet interruptPod(
-      String node, String packageName, int restarts, Attempt.ContainerState state, String told) {
+      String node, String packageName, int restarts, Attempt.ContainerState state, String lastMessage) {
     return end(
         node,
         packageName,
@@ -1033,11 +1040,12 @@ public final class TestFleet {
                         "",
                         List.of(
                             new Attempt.Container(
-                                "interrupt", "example/agent:7.0.0", restarts, state, told)))),
+                                "interrupt", "example/agent:7.0.0", restarts, state, lastMessage)))),
                 job.failedAttempts()));
   }
 
-  /// The Job controller has decided that the Job fails, and its Pod does not go.
+  /// Gives the Job the `FailureTarget` condition, as when it has failed but its pod has not
+  /// terminated.
   public TestFleet failing(String node, String packageName) {
     return end(
         node,
@@ -1048,7 +1056,7 @@ public final class TestFleet {
   private void patch(Action.PatchNode patch) {
     NodeView view = view(patch.seen().name());
     if (!view.record(patch.nodeWright()).equals(patch.seen().record(patch.nodeWright()))) {
-      throw new AssertionError("patched on stale facts: " + patch);
+      throw new AssertionError("patched from a stale view: " + patch);
     }
     NodeRecord record = view.record(patch.nodeWright());
     for (NodeEdit edit : patch.edits()) {
@@ -1057,7 +1065,7 @@ public final class TestFleet {
     boolean release = patch.edits().stream().anyMatch(NodeEdit.ReleaseCordon.class::isInstance);
     if (release
         && !view.cordon(patch.nodeWright()).equals(patch.seen().cordon(patch.nodeWright()))) {
-      throw new AssertionError("released on stale facts: " + patch);
+      throw new AssertionError("released from a stale view: " + patch);
     }
     NodeView patched = withRecord(view, patch.nodeWright(), record);
     change(view.name(), _ -> patched);
@@ -1152,7 +1160,7 @@ public final class TestFleet {
         node, v -> v.toBuilder().resourceVersion(next()).marks(edit.apply(v.marks())).build());
   }
 
-  /// Somebody cordons or uncordons the node.
+  /// Simulates `kubectl cordon` or `kubectl uncordon`.
   public TestFleet cordon(String node, boolean unschedulable) {
     return change(node, view -> scheduled(view, unschedulable, view.persistentCordon()));
   }
@@ -1176,7 +1184,7 @@ public final class TestFleet {
         .build();
   }
 
-  /// The annotation `cordon_<nw>` of any NodeWright, there or not.
+  /// Adds or removes the cordon annotation of a NodeWright, which need not exist.
   public TestFleet cordonOf(String node, String nodeWright, boolean there) {
     return change(
         node,
@@ -1190,7 +1198,7 @@ public final class TestFleet {
                         view.record(nodeWright), new NodeEdit.ReleaseCordon(false))));
   }
 
-  /// The sentence of a verdict.
+  /// The message of the package's wait reason, or `none`.
   public String message(String node, String packageName) {
     return last.verdicts().stream()
         .filter(v -> v.node().equals(node) && v.packageName().equals(packageName))
@@ -1199,7 +1207,7 @@ public final class TestFleet {
         .orElse("none");
   }
 
-  /// As [#entry], with the package's own interrupt owed.
+  /// Like [#entry], but with `interruptPending` set.
   public TestFleet pendingEntry(
       String node, String nodeWright, String key, Stage stage, StageState state) {
     PackageRef ref = PackageRef.parse(key);
@@ -1211,7 +1219,7 @@ public final class TestFleet {
     return record(node, nodeWright, new NodeState.Known(entries));
   }
 
-  /// A Job of a NodeWright that is not in the fleet runs on the node.
+  /// Starts a Job on the node for a NodeWright that is not in the fleet.
   public TestFleet foreignJob(String node, String name) {
     configMaps.put(
         name + "-x|1.0.0",
@@ -1244,18 +1252,18 @@ public final class TestFleet {
     return this;
   }
 
-  /// Passes until the first node is cordoned; that pass is the last.
+  /// Reconciles until any node is cordoned.
   public TestFleet settleUntilCordoned() {
     return settleUntil(() -> !cordoned().isEmpty());
   }
 
-  /// Passes until that holds; the pass that brings it about is the last.
+  /// Reconciles all NodeWrights until the condition holds, checking it after each round.
   public TestFleet settleUntil(BooleanSupplier holds) {
     for (int i = 0; i < 60 && !holds.getAsBoolean(); i++) {
       List.copyOf(nodeWrights.keySet()).forEach(this::pass);
     }
     if (!holds.getAsBoolean()) {
-      throw new AssertionError("never came; last decision: " + last);
+      throw new AssertionError("the condition never held; last decision: " + last);
     }
     return this;
   }
@@ -1268,12 +1276,12 @@ public final class TestFleet {
     return Optional.ofNullable(entries(node, nodeWright).get(PackageRef.parse(key))).orElseThrow();
   }
 
-  /// When the drain of `nw` began there.
+  /// When the NodeWright `nw` started to drain the node.
   public Instant drainStart(String node) {
     return DrainStart.read(view(node).record("nw").drainStartText()).orElseThrow();
   }
 
-  /// Removes what any plugin's reset removes from a selected node.
+  /// Removes the keys that every version of the kubectl plugin removes in a reset.
   public TestFleet reset(String node, String nodeWright) {
     return remove(
         node,
@@ -1302,13 +1310,13 @@ public final class TestFleet {
         Objects.requireNonNull(maintenance.get(policy)).withStatus(MaintenanceStatus.NONE));
   }
 
-  /// An earlier list of the node still runs, from now on.
+  /// Marks the node as having an action sequence in flight until [#idle].
   public TestFleet busy(String node, String nodeWright) {
     busy.put(node, nodeWright);
     return this;
   }
 
-  /// No list runs any more.
+  /// Ends the action sequences that [#busy] marked as in flight.
   public TestFleet idle() {
     busy.clear();
     return this;
@@ -1322,7 +1330,8 @@ public final class TestFleet {
     return job(node, packageName).map(JobFacts::key).map(interrupts::get);
   }
 
-  /// `cordoned`, `cordoned by us`, `schedulable`, …
+  /// The node's cordon state and its holders, such as `schedulable`, `cordoned` or `cordoned by
+  /// nw`.
   public String cordon(String node) {
     NodeView view = view(node);
     SortedSet<String> holders = new TreeSet<>();

@@ -16,8 +16,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The pods of a test fleet: evictions are accepted, and the pod stays terminating until the test
-/// lets it go, unless a budget refuses.
+/// The pods of a [TestFleet]. An eviction succeeds unless a PodDisruptionBudget denies it, and the
+/// pod then stays terminating until the test removes it.
 public final class TestPods {
 
   private final SortedMap<String, PodView> pods = new TreeMap<>();
@@ -26,32 +26,31 @@ public final class TestPods {
   private final SortedSet<String> unseen = new TreeSet<>();
   private final List<String> calls = new ArrayList<>();
 
-  /// A pod appears.
   public TestPods add(PodBuilder pod) {
     PodView built = pod.build();
     pods.put(built.ref().name(), built);
     return this;
   }
 
-  /// A pod's object goes.
+  /// Removes the pod, as when it has finished terminating.
   public TestPods gone(String name) {
     pods.remove(name);
     return this;
   }
 
-  /// A budget refuses the eviction of that pod from now on.
+  /// Makes a PodDisruptionBudget deny the pod's eviction with `message`.
   public TestPods guardedBy(String name, String message) {
     budgets.put(name, message);
     return this;
   }
 
-  /// The budget has room again.
+  /// Allows the pod's eviction again.
   public TestPods unguarded(String name) {
     budgets.remove(name);
     return this;
   }
 
-  /// Whether the pods of a node are known.
+  /// Sets whether the watch of the node's pods has synced.
   public TestPods seen(String node, boolean known) {
     if (known) {
       unseen.remove(node);
@@ -61,13 +60,13 @@ public final class TestPods {
     return this;
   }
 
-  /// The operator restarts: what it kept in memory alone is gone.
+  /// Simulates an operator restart, which forgets the denied evictions.
   public TestPods forgetRefusals() {
     refused.clear();
     return this;
   }
 
-  /// `evict web`, `delete web 45s`, since the last time this was asked.
+  /// Returns and clears the recorded API calls, such as `evict web` or `delete web 45s`.
   public List<String> calls() {
     List<String> since = List.copyOf(calls);
     calls.clear();

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The spec returns to a version that a node still remembers: contract 02 §4.5.
+/// Reverting the spec to a package version that a node still has a record of.
 class VersionReturnTest {
 
   private static final String ONE = "p|1.0.0";
@@ -30,7 +30,7 @@ class VersionReturnTest {
   static Stream<Arguments> returning() {
     return Row.table(
         row(
-            "beside a complete lower version it is an upgrade",
+            "returning from a complete lower version is an upgrade",
             () -> {
               TestFleet fleet = done("2.0.0").edit("nw", nw("1.0.0")).runToTheEnd();
               fleet.edit("nw", nw("2.0.0")).settle();
@@ -40,7 +40,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
-            "beside a complete higher version nothing runs",
+            "a complete record of a higher version causes no rerun",
             () -> {
               TestFleet fleet = done("2.0.0").edit("nw", nw("1.0.0")).runToTheEnd();
               fleet.entry("n1", "nw", TWO, Stage.CONFIG, StageState.COMPLETE).settle();
@@ -48,7 +48,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "a higher version that was begun and given up makes it start over, once",
+            "reverting an unfinished upgrade reinstalls the old version once",
             () -> {
               TestFleet fleet = done("1.0.0").edit("nw", nw("2.0.0")).settle();
               fleet.edit("nw", nw("1.0.0")).settle();
@@ -59,7 +59,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "back and forth again, it starts over again, and an upgrade ends it",
+            "reverting a second time reinstalls again, and a completed upgrade clears the history",
             () -> {
               TestFleet fleet = done("1.0.0").edit("nw", nw("2.0.0")).settle();
               fleet.edit("nw", nw("1.0.0")).runToTheEnd();
@@ -74,7 +74,7 @@ class VersionReturnTest {
               assertEquals(0, sequence(fleet, TWO));
             }),
         row(
-            "a lower version beside one that was given up is installed once",
+            "a lower version that replaces an unfinished install is installed once",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("2.0.0")).settle();
               fleet.edit("nw", nw("1.0.0")).runToTheEnd();
@@ -83,7 +83,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "an equal version spelled otherwise that was given up makes it start over, once",
+            "reverting an unfinished change to another spelling of the same version reinstalls once",
             () -> {
               TestFleet fleet = done("1.0").edit("nw", nw("1.0.0")).settle();
               fleet.edit("nw", nw("1.0")).settle();
@@ -92,14 +92,14 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "a lower version whose apply never succeeded is no base for an upgrade",
+            "a lower version whose apply never succeeded is not upgraded from",
             () -> {
               TestFleet fleet = done("2.0.0").edit("nw", nw("1.0.0")).settle();
               assertEquals("apply", fleet.edit("nw", nw("2.0.0")).settle().running("n1", "p"));
               assertEquals("none", fleet.runToTheEnd().at("n1", "nw", ONE));
             }),
         row(
-            "records of an older operator, without numbers, make it start over, once",
+            "an unfinished upgrade recorded by an older operator causes one reinstall",
             () -> {
               TestFleet fleet = done("1.0.0");
               fleet.entry("n1", "nw", TWO, Stage.UPGRADE, StageState.IN_PROGRESS).settle();
@@ -109,7 +109,7 @@ class VersionReturnTest {
               assertEquals("none", fleet.at("n1", "nw", TWO));
             }),
         row(
-            "a version that was being installed resumes at its stage with a fresh Job",
+            "returning to a version whose apply was running restarts apply with a new Job",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("2.0.0")).settle();
               String before = fleet.job("n1", "p").orElseThrow().uid();
@@ -122,7 +122,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "one that was installed and not configured starts over: another one ran since",
+            "returning to a version that was applied but not configured starts again from apply",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw("2.0.0")).settle();
               fleet.complete("n1", "p").settle();
@@ -136,7 +136,7 @@ class VersionReturnTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
-            "one that was timed out is tried again when another version ran since",
+            "a timed-out upgrade is retried after another version has run",
             () -> {
               TestFleet fleet = done("1.0.0").edit("nw", nw("2.0.0")).settle();
               fleet.failAttempt("n1", "p").settle();
@@ -148,7 +148,7 @@ class VersionReturnTest {
               assertEquals("upgrade", fleet.running("n1", "p"));
             }),
         row(
-            "a dependent waits for a version that starts over",
+            "a node with a dependent package is in progress again while its dependency is reinstalled",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(pair("1.0.0")).runToTheEnd();
               fleet.edit("nw", pair("2.0.0")).settle().edit("nw", pair("1.0.0")).pass("nw");

@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The decision, the condition and the event name the same, current cause.
+/// The decision, the condition and the event all report the same, current reason for a wait.
 class WaitReasonsTest {
   private final TestFleet fleet = new TestFleet().nodes("n1");
 

@@ -1,4 +1,4 @@
-/// Tests of the planner: rule tables by id, on a fleet in memory.
+/// Table-driven and scenario tests of the engine, run against an in-memory fleet.
 @NullMarked
 package io.nodewright.engine;
 

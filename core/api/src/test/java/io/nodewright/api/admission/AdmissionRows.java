@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The rules V and W of contract 01 §6 as rows: an object that must be refused, or warned about,
-/// and its neighbours that must not. For the rules as functions, and for a real API server.
+/// Admission test cases: writes that must be rejected or produce a warning, and similar writes that
+/// must not. Used both by unit tests of the rules and by tests against a real API server.
 public final class AdmissionRows {
 
-  /// A policy that is there; no other is.
+  /// The name of the only DeploymentPolicy that exists in these cases.
   public static final String POLICY = "there";
 
   static final String NODE_WRIGHT = "NodeWright";
@@ -21,22 +21,21 @@ public final class AdmissionRows {
 
   AdmissionRows() {}
 
-  /// One write.
+  /// One create or update, and its expected outcome.
   ///
-  /// @param rule its id, such as `V1`
-  /// @param words what is special about the write
-  /// @param kind of the object
-  /// @param name of the object; empty for any
-  /// @param annotation that the object has; empty for none
-  /// @param stored the stored spec as YAML members; null for a create
-  /// @param recorded unique name of a package that `node-a` records complete; empty for none
-  /// @param written the spec that is written
-  /// @param fragment what the refusal, or the warning of a W rule, must hold; empty when there must
-  ///   be none
-  /// @param path the field that a refusal must name
+  /// @param rule the code of the [Violation] or [Warning] under test; may be empty if the write
+  ///   is accepted
+  /// @param description a description of the write, for the test title
+  /// @param name the object's name; empty if any name will do
+  /// @param annotation an annotation key to set on the object; empty for none
+  /// @param stored the YAML fields of the existing spec; null for a create
+  /// @param recorded a package (`name|version`) that is complete on `node-a`; empty for none
+  /// @param written the YAML fields of the new spec
+  /// @param fragment text that the rejection or warning must contain; empty if none is expected
+  /// @param path the field that a rejection must name
   public record Row(
       String rule,
-      String words,
+      String description,
       String kind,
       String name,
       String annotation,
@@ -46,47 +45,47 @@ public final class AdmissionRows {
       String fragment,
       String path) {
 
-    /// The object before the write.
+    /// The existing object as YAML, named `as` unless the row sets a name.
     public String storedManifest(String as) {
       return manifest(as, stored == null ? "" : stored);
     }
 
-    /// The object as it is written.
+    /// The new object as YAML, named `as` unless the row sets a name.
     public String manifest(String as) {
       return manifest(as, written);
     }
 
-    /// Whether it is about a warning.
+    /// Whether the row tests a warning rather than a rejection.
     public boolean warns() {
       return rule.startsWith("W");
     }
 
-    /// Whether the write must be accepted.
     public boolean accepted() {
       return warns() || fragment.isEmpty();
     }
 
-    /// Whether the schema alone refuses it, with these words: not what compares with the stored
-    /// object or looks at others, nor globs, label values, quantities or a package's `name`.
+    /// Whether the CRD schema rejects the write with the expected message even without the webhook.
+    /// The schema does not check rules that need the stored object or other objects, nor globs,
+    /// label values, quantities or a package's `name`.
     public boolean refusedBySchema() {
       return !accepted()
           && BEYOND_THE_SCHEMA.stream().noneMatch(rule::startsWith)
           && !path.contains(".resources")
-          && !words.contains("values: [-x]");
+          && !description.contains("values: [-x]");
     }
 
     Row called(String wanted) {
       return new Row(
-          rule, words, kind, wanted, annotation, stored, recorded, written, fragment, path);
+          rule, description, kind, wanted, annotation, stored, recorded, written, fragment, path);
     }
 
     Row annotated(String with) {
-      return new Row(rule, words, kind, name, with, stored, recorded, written, fragment, path);
+      return new Row(rule, description, kind, name, with, stored, recorded, written, fragment, path);
     }
 
     Row recording(String uniqueName) {
       return new Row(
-          rule, words, kind, name, annotation, stored, uniqueName, written, fragment, path);
+          rule, description, kind, name, annotation, stored, uniqueName, written, fragment, path);
     }
 
     private String manifest(String as, String spec) {
@@ -103,13 +102,12 @@ public final class AdmissionRows {
 
     @Override
     public String toString() {
-      String outcome = warns() ? " is told" : " is refused";
-      String none = warns() ? " is not" : " is accepted";
-      return rule + " " + words + (fragment.isEmpty() ? none : outcome);
+      String outcome = warns() ? " produces a warning" : " is rejected";
+      String none = warns() ? " produces no warning" : " is accepted";
+      return description + (fragment.isEmpty() ? none : outcome);
     }
   }
 
-  /// All rows, in the order of the contract.
   public static List<Row> all() {
     AdmissionRows rows = new AdmissionRows();
     SpecRows.add(rows);
@@ -120,14 +118,14 @@ public final class AdmissionRows {
     return List.copyOf(rows.rows);
   }
 
-  /// A create that is refused.
+  /// Adds a NodeWright create that must be rejected.
   void refused(String rule, String spec, String fragment, String path) {
     add(row(rule, spec, NODE_WRIGHT, null, spec, fragment, path));
   }
 
-  /// A create that is accepted.
-  void accepted(String rule, String spec) {
-    add(row(rule, spec, NODE_WRIGHT, null, spec, "", ""));
+  /// Adds a NodeWright create that must be accepted.
+  void accepted(String spec) {
+    add(row("", spec, NODE_WRIGHT, null, spec, "", ""));
   }
 
   void add(Row row) {
@@ -136,16 +134,16 @@ public final class AdmissionRows {
 
   static Row row(
       String rule,
-      String words,
+      String description,
       String kind,
       @Nullable String stored,
       String written,
       String fragment,
       String path) {
-    return new Row(rule, words, kind, "", "", stored, "", written, fragment, path);
+    return new Row(rule, description, kind, "", "", stored, "", written, fragment, path);
   }
 
-  /// A package `foo` with those members beside version and image.
+  /// A spec with one package, `foo`, that has the given YAML fields besides version and image.
   static String foo(String members) {
     return "packages: {foo: {version: 1.0.0, image: r/p, %s}}".formatted(members);
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The rows of the contract, asked of the rules as functions.
+/// Runs [AdmissionRows] directly against the admission rules, without an API server.
 class AdmissionRowsTest {
 
   static Stream<Arguments> rows() {

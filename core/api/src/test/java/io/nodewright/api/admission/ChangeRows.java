@@ -3,7 +3,8 @@ package io.nodewright.api.admission;
 import static io.nodewright.api.admission.AdmissionRows.NODE_WRIGHT;
 import static io.nodewright.api.admission.AdmissionRows.row;
 
-/// 01 §6.4, a few of its rows for a real API server; `NodeWrightRulesTest` has them all.
+/// Admission cases for removing or downgrading a package. This is a subset to run against a real
+/// API server; `NodeWrightRulesTest` has the full set.
 final class ChangeRows {
 
   private static final String ENABLED = "uninstall: {enabled: true}";
@@ -15,7 +16,7 @@ final class ChangeRows {
     rows.add(
         row(
                 "V23",
-                "a package dropped while a node records it",
+                "removing a package that a node records",
                 NODE_WRIGHT,
                 at("1.0.0", ENABLED),
                 "",
@@ -23,12 +24,12 @@ final class ChangeRows {
                 "spec.packages.foo")
             .recording("foo|1.0.0"));
     rows.add(
-        row("V23", "one that is gone everywhere", NODE_WRIGHT, at("1.0.0", APPLIED), "", "", "")
+        row("V23", "removing a package that no node records", NODE_WRIGHT, at("1.0.0", APPLIED), "", "", "")
             .recording("bar|1.0.0"));
     rows.add(
         row(
                 "V24",
-                "a lower version before an uninstall",
+                "a downgrade before an uninstall",
                 NODE_WRIGHT,
                 at("2.0.0", ENABLED),
                 at("1.0.0", APPLIED),
@@ -47,7 +48,7 @@ final class ChangeRows {
     rows.add(
         row(
                 "V25",
-                "a lower version before its uninstall has ended",
+                "a downgrade before the uninstall has finished",
                 NODE_WRIGHT,
                 at("2.0.0", APPLIED),
                 at("1.0.0", APPLIED),
@@ -57,7 +58,7 @@ final class ChangeRows {
     rows.add(
         row(
                 "V25",
-                "a lower version after it",
+                "a downgrade after the uninstall has finished",
                 NODE_WRIGHT,
                 at("2.0.0", APPLIED),
                 at("1.0.0", ENABLED),

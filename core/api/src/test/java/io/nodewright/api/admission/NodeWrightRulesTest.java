@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The tables of 01 §6.3 and §6.4: what is refused, with its words, and its accepted neighbours.
+/// Admission rules for the dependency graph, and for removing or downgrading a package.
 class NodeWrightRulesTest {
 
   private static final String ENABLED = "uninstall: {enabled: true}";
@@ -32,41 +32,41 @@ class NodeWrightRulesTest {
   static Stream<Arguments> specs() {
     return Stream.of(
         arguments(
-            "a dependency at another version is refused",
+            "a dependency on a different version is rejected",
             "foo: {version: 1.0.0, dependsOn: {bar: 1.0.1}}, bar: {version: 1.0.0}",
             "V20 spec.packages.foo.dependsOn missing: [bar|1.0.1]"),
         arguments(
-            "a dependency on nothing is refused",
+            "a dependency on an unknown package is rejected",
             "foo: {version: 1.0.0, dependsOn: {zz: 1.0.0}}",
             "V20 spec.packages.foo.dependsOn missing: [zz|1.0.0]"),
         arguments(
-            "the text of the version counts, not its meaning",
+            "dependency versions are compared as strings",
             "foo: {version: 1.0.0, dependsOn: {bar: v1.0.0}}, bar: {version: 1.0.0}",
             "V20 spec.packages.foo.dependsOn missing: [bar|v1.0.0]"),
         arguments(
-            "all that one package misses is named",
+            "every missing dependency of a package is listed",
             "foo: {version: 1.0.0, dependsOn: {zz: '2', aa: '1'}}",
             "V20 spec.packages.foo.dependsOn missing: [aa|1 zz|2]"),
         arguments(
-            "a dependency at that version is accepted",
+            "a dependency on the matching version is accepted",
             "foo: {version: 1.0.0, dependsOn: {bar: 1.0.0}}, bar: {version: 1.0.0}",
             ""),
         arguments(
-            "a cycle is refused",
+            "a cycle is rejected",
             "aa: {version: 1.0.0, dependsOn: {bb: 1.0.0}},"
                 + " bb: {version: 1.0.0, dependsOn: {aa: 1.0.0}}",
             "V21 spec.packages.aa.dependsOn cycle: [aa|1.0.0 bb|1.0.0]"),
         arguments(
-            "a package that depends on itself is refused",
+            "a package that depends on itself is rejected",
             "foo: {version: 1.0.0, dependsOn: {foo: 1.0.0}}",
             "V21 spec.packages.foo.dependsOn cycle: [foo|1.0.0]"),
         arguments(
-            "what hangs on a cycle is no part of it",
+            "a package that only depends on a cycle is not reported as part of it",
             "aa: {version: 1.0.0, dependsOn: {bb: 1.0.0}},"
                 + " bb: {version: 1.0.0, dependsOn: {bb: 1.0.0}}",
             "V21 spec.packages.bb.dependsOn cycle: [bb|1.0.0]"),
         arguments(
-            "two ways to one package are accepted",
+            "two dependency paths to the same package are accepted",
             "aa: {version: '1', dependsOn: {bb: '1', cc: '1'}},"
                 + " bb: {version: '1', dependsOn: {cc: '1'}}, cc: {version: '1'}",
             ""));
@@ -89,51 +89,51 @@ class NodeWrightRulesTest {
   static Stream<Arguments> changes() {
     return Stream.of(
         arguments(
-            "a package with uninstall is not dropped while a node records it",
+            "a package with uninstall enabled cannot be removed while a node records it",
             at("1.0.0", ENABLED),
             "",
             "foo|1.0.0",
             "V23 spec.packages.foo " + NOT_GONE),
         arguments(
-            "nor while its uninstall runs",
+            "a package cannot be removed while its uninstall is running",
             at("1.0.0", APPLIED),
             "",
             "foo|1.0.0",
             "V23 spec.packages.foo " + NOT_GONE),
-        arguments("it may go once its entry is gone", at("1.0.0", APPLIED), "", "bar|1.0.0", ""),
+        arguments("a package can be removed once no node records it", at("1.0.0", APPLIED), "", "bar|1.0.0", ""),
         arguments(
-            "nor while a node has another version",
+            "a package cannot be removed while a node records another version of it",
             at("2.0.0", ENABLED),
             "",
             "foo|1.0.0",
             "V23 spec.packages.foo " + NOT_GONE),
         arguments(
-            "one with uninstall disabled may go at any time",
+            "a package with uninstall disabled can always be removed",
             at("1.0.0", "uninstall: {enabled: false}"),
             "",
             "foo|1.0.0",
             ""),
-        arguments("so may one without uninstall", at("1.0.0", "image: r"), "", "foo|1.0.0", ""),
+        arguments("a package without an uninstall block can always be removed", at("1.0.0", "image: r"), "", "foo|1.0.0", ""),
         arguments(
-            "a new name is a removal and an addition",
+            "renaming a package counts as removing it",
             at("1.0.0", ENABLED),
             "bar: {version: 1.0.0, " + ENABLED + "}",
             "foo|1.0.0",
             "V23 spec.packages.foo " + NOT_GONE),
         arguments(
-            "no lower version before an uninstall is asked for",
+            "a downgrade is rejected until an uninstall is requested",
             at("2.0.0", ENABLED),
             at("1.0.0", ENABLED),
             "bar|1.0.0",
             "V24 spec.packages.foo.version " + NOT_APPLIED),
         arguments(
-            "asking for it in the same write does not help",
+            "a downgrade is rejected if the same update requests the uninstall",
             at("2.0.0", ENABLED),
             at("1.0.0", APPLIED),
             "bar|1.0.0",
             "V24 spec.packages.foo.version " + NOT_APPLIED),
         arguments(
-            "nor does disabling it in the same write",
+            "a downgrade is rejected if the same update disables uninstall",
             at("2.0.0", ENABLED),
             at("1.0.0", "image: r"),
             "foo|2.0.0",
@@ -145,7 +145,7 @@ class NodeWrightRulesTest {
             "foo|1.0.0",
             ""),
         arguments(
-            "equal precedence is accepted",
+            "a version of equal semver precedence is accepted",
             at("v1.0.0", ENABLED),
             at("1.0.0+b1", ENABLED),
             "foo|v1.0.0",
@@ -163,19 +163,19 @@ class NodeWrightRulesTest {
             "foo|2.0.0",
             ""),
         arguments(
-            "a text that is no version is not compared",
+            "a version that is not valid semver is not compared",
             at("latest", ENABLED),
             at("1.0.0", ENABLED),
             "foo|latest",
             ""),
         arguments(
-            "no lower version while a node records the old one",
+            "a downgrade is rejected while a node records the old version",
             at("2.0.0", APPLIED),
             at("1.0.0", APPLIED),
             "foo|2.0.0",
             "V25 spec.packages.foo.version " + NOT_ENDED),
         arguments(
-            "a lower version is accepted once the entry is gone",
+            "a downgrade is accepted once no node records the package",
             at("2.0.0", APPLIED),
             at("1.0.0", "uninstall: {enabled: true}"),
             "bar|1.0.0",
@@ -286,7 +286,8 @@ class NodeWrightRulesTest {
     return new Surroundings(recorded, _ -> PolicyPresence.PRESENT);
   }
 
-  /// The first refusal as `rule path message`, without what each message begins with.
+  /// The first violation as `rule path message`, without the common message prefix `beginning`.
+  /// Empty if the object is accepted.
   private static String first(Review review, String beginning) {
     if (!review.refused()) {
       return "";

@@ -3,7 +3,7 @@ package io.nodewright.api.admission;
 import static io.nodewright.api.admission.AdmissionRows.DEPLOYMENT_POLICY;
 import static io.nodewright.api.admission.AdmissionRows.row;
 
-/// 01 §6.6, creates and updates.
+/// Admission cases for creating and updating a DeploymentPolicy.
 final class PolicyRows {
 
   private static final String ONE_OF = "exactly one of percent or count must be set";
@@ -37,9 +37,9 @@ final class PolicyRows {
         with("{name: gpu, selector: {}, budget: {}}"),
         "compartment \"gpu\" budget: " + ONE_OF,
         "spec.compartments");
-    accepted("V30", "default: {budget: {count: 1}}");
-    accepted("V30", "default: {budget: {percent: 5}}");
-    accepted("V30", with("{name: gpu, selector: {}, budget: {percent: 5}}"));
+    accepted("default: {budget: {count: 1}}");
+    accepted("default: {budget: {percent: 5}}");
+    accepted(with("{name: gpu, selector: {}, budget: {percent: 5}}"));
   }
 
   private void strategies() {
@@ -58,9 +58,8 @@ final class PolicyRows {
         with("{name: gpu, selector: {}, budget: {count: 1}, strategy: {}}"),
         "compartment \"gpu\" strategy: " + ONE_CLASS,
         "spec.compartments");
-    accepted("V31", "default: {budget: {count: 1}, strategy: {fixed: {}}}");
-    accepted(
-        "V31", with("{name: gpu, selector: {}, budget: {count: 1}, strategy: {exponential: {}}}"));
+    accepted("default: {budget: {count: 1}, strategy: {fixed: {}}}");
+    accepted(with("{name: gpu, selector: {}, budget: {count: 1}, strategy: {exponential: {}}}"));
   }
 
   private void names() {
@@ -69,14 +68,13 @@ final class PolicyRows {
         with("{name: __default__, selector: {}, budget: {count: 1}}"),
         "compartment name \"__default__\" is reserved and cannot be used",
         "spec.compartments");
-    accepted("V32", with("{name: default, selector: {}, budget: {count: 1}}"));
+    accepted(with("{name: default, selector: {}, budget: {count: 1}}"));
     refused(
         "V33",
         with(compartment("gpu", "matchLabels: {t: x}") + ", " + compartment("gpu", "")),
         "compartment name \"gpu\" is not unique",
         "spec.compartments");
-    accepted(
-        "V33", with(compartment("gpu", "matchLabels: {t: x}") + ", " + compartment("gpu-b", "")));
+    accepted(with(compartment("gpu", "matchLabels: {t: x}") + ", " + compartment("gpu-b", "")));
   }
 
   private void selectors() {
@@ -89,7 +87,7 @@ final class PolicyRows {
         }) {
       refused("V34", with(compartment("gpu", bad)), invalid, "spec.compartments");
     }
-    accepted("V34", with(compartment("gpu", "matchExpressions: [{key: a, operator: Exists}]")));
+    accepted(with(compartment("gpu", "matchExpressions: [{key: a, operator: Exists}]")));
     String identical = "compartment \"gpu\" has identical selector to compartment \"sys\"";
     for (String selector :
         new String[] {
@@ -101,9 +99,7 @@ final class PolicyRows {
           identical,
           "spec.compartments");
     }
-    accepted(
-        "V35",
-        with(
+    accepted(with(
             compartment("sys", "matchLabels: {t: x}")
                 + ", "
                 + compartment("gpu", "matchLabels: {t: x, u: z}")));
@@ -130,7 +126,7 @@ final class PolicyRows {
             path));
   }
 
-  private void accepted(String rule, String spec) {
-    rows.add(row(rule, spec, DEPLOYMENT_POLICY, null, spec, "", ""));
+  private void accepted(String spec) {
+    rows.add(row("", spec, DEPLOYMENT_POLICY, null, spec, "", ""));
   }
 }

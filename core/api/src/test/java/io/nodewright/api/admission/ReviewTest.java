@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Whole answers.
+/// Checks complete admission responses, including the order and wording of their messages.
 class ReviewTest {
 
   @Test
@@ -43,7 +43,7 @@ class ReviewTest {
   }
 
   @Test
-  @DisplayName("its text begins with the package")
+  @DisplayName("the message for a rejected package removal starts with the package name")
   void ofAChange() {
     NodeWright stored =
         nodeWright("packages: {foo: {version: '1', image: r, uninstall: {enabled: true}}}");
@@ -72,7 +72,7 @@ class ReviewTest {
   }
 
   @Test
-  @DisplayName("a look-up that fails refuses a new name and says nothing of an old one")
+  @DisplayName("a failed policy lookup rejects a new reference and does not warn about an existing one")
   void unknownPolicy() {
     Surroundings away = new Surroundings(RecordedPackages.NONE, _ -> PolicyPresence.UNKNOWN);
 
@@ -90,7 +90,7 @@ class ReviewTest {
   }
 
   @Test
-  @DisplayName("a policy without a spec is refused; V30 to V35 let a policy under deletion be")
+  @DisplayName("a policy without a spec is rejected unless it is being deleted")
   void policies() {
     DeploymentPolicy empty = Yaml.read(DeploymentPolicy.class, "metadata: {name: p}\n");
     DeploymentPolicy good =
@@ -104,7 +104,7 @@ class ReviewTest {
   }
 
   @Test
-  @DisplayName("a policy that is named stays, one that nobody names may go")
+  @DisplayName("a policy can be deleted only if no NodeWright references it")
   void deletion() {
     assertEquals(
         "cannot delete DeploymentPolicy \"p\": still referenced by 2 NodeWright(s): [a b]"

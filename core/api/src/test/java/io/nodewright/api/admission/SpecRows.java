@@ -5,7 +5,7 @@ import static io.nodewright.api.admission.AdmissionRows.POLICY;
 import static io.nodewright.api.admission.AdmissionRows.foo;
 import static io.nodewright.api.admission.AdmissionRows.row;
 
-/// 01 §6.3, packages aside.
+/// Admission cases for the NodeWright fields outside `spec.packages`.
 final class SpecRows {
 
   private static final String MIRRORED = "nodewright.nvidia.com/mirrored-from";
@@ -28,9 +28,9 @@ final class SpecRows {
         "interruptionBudget: {percent: 10, count: 5}",
         "both percent and count can not be set at the same time",
         "spec.interruptionBudget");
-    rows.accepted("V1", "interruptionBudget: {percent: 10}");
-    rows.accepted("V1", "interruptionBudget: {percent: 10, count: null}");
-    rows.accepted("V1", "interruptionBudget: {}");
+    rows.accepted("interruptionBudget: {percent: 10}");
+    rows.accepted("interruptionBudget: {percent: 10, count: null}");
+    rows.accepted("interruptionBudget: {}");
     for (String budget : new String[] {"count: 1", "percent: 5"}) {
       rows.refused(
           "V2",
@@ -38,9 +38,9 @@ final class SpecRows {
           EXCLUSIVE,
           "spec.deploymentPolicy");
     }
-    rows.accepted("V2", "deploymentPolicy: there, interruptionBudget: {}");
-    rows.accepted("V2", "deploymentPolicy: there");
-    rows.accepted("V2", "deploymentPolicy: '', interruptionBudget: {count: 1}");
+    rows.accepted("deploymentPolicy: there, interruptionBudget: {}");
+    rows.accepted("deploymentPolicy: there");
+    rows.accepted("deploymentPolicy: '', interruptionBudget: {count: 1}");
   }
 
   private static void durations(AdmissionRows rows) {
@@ -49,15 +49,15 @@ final class SpecRows {
         "drainConfig: {timeout: -1s}",
         "drainConfig.timeout must be greater than or equal to 0",
         "spec.drainConfig.timeout");
-    rows.accepted("V3", "drainConfig: {timeout: 0s}");
-    rows.accepted("V3", "drainConfig: {timeout: -0s}");
-    rows.accepted("V3", "drainConfig: {timeout: null}");
+    rows.accepted("drainConfig: {timeout: 0s}");
+    rows.accepted("drainConfig: {timeout: -0s}");
+    rows.accepted("drainConfig: {timeout: null}");
     rows.refused(
         "V4",
         "drainConfig: {gracePeriod: -5s}",
         "drainConfig.gracePeriod must be greater than or equal to 0",
         "spec.drainConfig.gracePeriod");
-    rows.accepted("V4", "drainConfig: {gracePeriod: 0s}");
+    rows.accepted("drainConfig: {gracePeriod: 0s}");
     for (String bad : new String[] {"10 minutes", "'10'", "1d", "''"}) {
       rows.refused(
           "V26",
@@ -71,7 +71,7 @@ final class SpecRows {
         "is not a duration",
         "spec.drainConfig.gracePeriod");
     for (String good : new String[] {"1h30m", "90s", "'0'", "1.5h", "+1ms", "5µs"}) {
-      rows.accepted("V26", "drainConfig: {timeout: %s}".formatted(good));
+      rows.accepted("drainConfig: {timeout: %s}".formatted(good));
     }
   }
 
@@ -82,8 +82,7 @@ final class SpecRows {
         "podNonInterruptLabels: {matchExpressions: [{key: a, operator: In}]}",
         pods,
         "spec.podNonInterruptLabels");
-    rows.accepted(
-        "V6", "podNonInterruptLabels: {matchExpressions: [{key: a, operator: In, values: [x]}]}");
+    rows.accepted("podNonInterruptLabels: {matchExpressions: [{key: a, operator: In, values: [x]}]}");
     String nodes = "node selectors are not valid";
     String[] bad = {
       "matchLabels: {bad key: x}",
@@ -99,20 +98,20 @@ final class SpecRows {
     for (String selector : bad) {
       rows.refused("V5", "nodeSelectors: {" + selector + "}", nodes, "spec.nodeSelectors");
     }
-    rows.accepted("V5", "nodeSelectors: {matchLabels: {key: x, example.com/pool: ''}}");
-    rows.accepted("V5", "nodeSelectors: {matchExpressions: [{key: a, operator: DoesNotExist}]}");
-    rows.accepted("V5", "nodeSelectors: {}");
+    rows.accepted("nodeSelectors: {matchLabels: {key: x, example.com/pool: ''}}");
+    rows.accepted("nodeSelectors: {matchExpressions: [{key: a, operator: DoesNotExist}]}");
+    rows.accepted("nodeSelectors: {}");
   }
 
   private static void policies(AdmissionRows rows) {
     String missing = "deploymentPolicy \"nope\" not found";
     rows.refused("V22", "deploymentPolicy: nope", missing, "spec.deploymentPolicy");
-    rows.accepted("V22", "deploymentPolicy: " + POLICY);
-    rows.accepted("V22", "deploymentPolicy: ''");
+    rows.accepted("deploymentPolicy: " + POLICY);
+    rows.accepted("deploymentPolicy: ''");
     rows.add(
         row(
             "V22",
-            "an update to a policy that is not there",
+            "an update that references a missing policy",
             NODE_WRIGHT,
             "deploymentPolicy: there",
             "deploymentPolicy: nope",
@@ -145,14 +144,14 @@ final class SpecRows {
         row("V28", "a name of 50 characters", NODE_WRIGHT, null, "", "", "")
             .called("a".repeat(50)));
     rows.add(
-        row("V28", "a longer name of a mirrored object", NODE_WRIGHT, null, "", "", "")
+        row("V28", "a name of 51 characters on a mirrored object", NODE_WRIGHT, null, "", "", "")
             .called("b".repeat(51))
             .annotated(MIRRORED));
     rows.add(
-        row("V28", "an update of a longer name", NODE_WRIGHT, "", "serial: true", "", "")
+        row("V28", "an update of an object with a name of 51 characters", NODE_WRIGHT, "", "serial: true", "", "")
             .called("c".repeat(51)));
     rows.add(
-        row("V7", "a name equal to its key, mirrored", NODE_WRIGHT, null, foo("name: foo"), "", "")
+        row("V7", "a package name equal to its key on a mirrored object", NODE_WRIGHT, null, foo("name: foo"), "", "")
             .annotated(MIRRORED));
   }
 }

@@ -6,7 +6,7 @@ import static io.nodewright.api.admission.AdmissionRows.row;
 
 import org.jspecify.annotations.Nullable;
 
-/// 01 §6.7.
+/// Admission cases for writes that are accepted with a warning.
 final class WarningRows {
 
   private static final String ENABLED = "uninstall: {enabled: true}";
@@ -29,19 +29,19 @@ final class WarningRows {
 
   private void uninstalls() {
     String cancelled = "package \"foo\": uninstall cancelled";
-    told("W1", "apply taken back", foo(APPLIED), "foo|1.0.0", foo(ENABLED), cancelled);
-    told("W1", "the block removed", foo(APPLIED), "foo|1.0.0", foo("env: []"), cancelled);
-    told("W1", "apply that stays", foo(APPLIED), "foo|1.0.0", foo(APPLIED + ", env: []"), "");
-    told("W1", "a removed package", foo(APPLIED), "", "", "");
+    told("W1", "unsetting uninstall.apply", foo(APPLIED), "foo|1.0.0", foo(ENABLED), cancelled);
+    told("W1", "removing the uninstall block", foo(APPLIED), "foo|1.0.0", foo("env: []"), cancelled);
+    told("W1", "leaving uninstall.apply set", foo(APPLIED), "foo|1.0.0", foo(APPLIED + ", env: []"), "");
+    told("W1", "removing an uninstalled package", foo(APPLIED), "", "", "");
     String never = "package \"foo\": uninstall.apply is true before any install";
-    told("W2", "apply on create", null, "", foo(APPLIED), never);
-    told("W2", "apply turned on where nothing is", foo(ENABLED), "bar|1.0.0", foo(APPLIED), never);
-    told("W2", "a new package with apply", "serial: true", "", foo(APPLIED), never);
-    told("W2", "apply turned on where it is", foo(ENABLED), "foo|0.9.0", foo(APPLIED), "");
-    told("W2", "enabled alone", null, "", foo(ENABLED), "");
+    told("W2", "a create with uninstall.apply", null, "", foo(APPLIED), never);
+    told("W2", "setting uninstall.apply on a package that no node records", foo(ENABLED), "bar|1.0.0", foo(APPLIED), never);
+    told("W2", "a new package with uninstall.apply", "serial: true", "", foo(APPLIED), never);
+    told("W2", "setting uninstall.apply on an installed package", foo(ENABLED), "foo|0.9.0", foo(APPLIED), "");
+    told("W2", "a create with only uninstall.enabled", null, "", foo(ENABLED), "");
     String held = "package \"foo\": version changed while uninstall.apply is true";
-    told("W3", "a higher version", foo(APPLIED), "foo|1.0.0", at("2.0.0", APPLIED), held);
-    told("W3", "a higher version without apply", foo(ENABLED), "", at("2.0.0", ENABLED), "");
+    told("W3", "an upgrade with uninstall.apply", foo(APPLIED), "foo|1.0.0", at("2.0.0", APPLIED), held);
+    told("W3", "an upgrade without uninstall.apply", foo(ENABLED), "", at("2.0.0", ENABLED), "");
   }
 
   private void texts() {
@@ -62,14 +62,14 @@ final class WarningRows {
   private void ofTheSpec() {
     told(
         "W6",
-        "a policy that is missing already",
+        "an update that keeps a missing policy",
         "deploymentPolicy: nope",
         "",
         "deploymentPolicy: nope, serial: true",
         "deploymentPolicy \"nope\" not found");
     told(
         "W6",
-        "a policy that is there",
+        "an update that keeps an existing policy",
         "deploymentPolicy: there",
         "",
         "deploymentPolicy: there, serial: true",
@@ -109,28 +109,28 @@ final class WarningRows {
   private void interrupts() {
     told(
         "W9",
-        "an interrupt added to a package that is complete somewhere",
+        "adding an interrupt to a package that is complete on a node",
         foo(ENABLED),
         "foo|1.0.0",
         foo(ENABLED + ", interrupt: {type: reboot}"),
         "package \"foo\": ");
     told(
         "W9",
-        "the command that runs it",
+        "adding an interrupt that needs a manual rerun",
         foo(ENABLED),
         "foo|1.0.0",
         foo(ENABLED + ", interrupt: {type: reboot}"),
         "package rerun --stage interrupt");
     told(
         "W9",
-        "an interrupt added where nothing is complete",
+        "adding an interrupt to a package that is complete on no node",
         foo(ENABLED),
         "bar|1.0.0",
         foo(ENABLED + ", interrupt: {type: reboot}"),
         "");
     told(
         "W9",
-        "an interrupt that comes with another version",
+        "adding an interrupt together with a new version",
         foo(ENABLED),
         "foo|1.0.0",
         at("2.0.0", ENABLED + ", interrupt: {type: reboot}"),

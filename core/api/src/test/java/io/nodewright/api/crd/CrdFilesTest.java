@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The committed CRDs are what the types say.
+/// Checks that the committed CRDs match those generated from the Java types.
 class CrdFilesTest {
 
   private static final Path DIRECTORY = Path.of("src", "main", "resources", "crds");

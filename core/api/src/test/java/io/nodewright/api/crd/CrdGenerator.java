@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 
-/// Generates the CRDs from the Java types and the overlay.
+/// Generates the CRDs from the Java types and `crd-overlay.yaml`.
 final class CrdGenerator {
 
   private static final String HEADER =
@@ -39,7 +39,7 @@ final class CrdGenerator {
 
   private CrdGenerator() {}
 
-  /// The files, by the CRD's name.
+  /// The YAML of each CRD, keyed by CRD name.
   static SortedMap<String, String> files() {
     JsonNode overlay = overlay();
     SortedMap<String, String> files = new TreeMap<>();
@@ -91,7 +91,7 @@ final class CrdGenerator {
     return crds;
   }
 
-  /// Keeps what the generator writes in memory.
+  /// Collects the generator's output in memory.
   private static final class Output implements CRDOutput<ByteArrayOutputStream> {
     private final SortedMap<String, ByteArrayOutputStream> files = new TreeMap<>();
 
@@ -102,7 +102,7 @@ final class CrdGenerator {
 
     @Override
     public URI crdURI(String crdName) {
-      // Never opened; the generator wants the form of a file.
+      // Never opened, but the generator requires a file URI.
       return URI.create("file:///" + crdName);
     }
 

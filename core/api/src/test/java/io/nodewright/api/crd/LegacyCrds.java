@@ -6,7 +6,8 @@ import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Derives the CRD of a legacy kind from that of its target, so that the two cannot drift apart.
+/// Derives the CRD of a legacy kind from that of the kind that replaces it, so that the two cannot
+/// drift apart.
 final class LegacyCrds {
 
   private LegacyCrds() {}

@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Applies the rules of the overlay to a schema; a path that leads nowhere is an error, so that a
-/// renamed field does not lose its rule.
+/// Applies the rules in `crd-overlay.yaml` to a schema. A path that matches no field is an error,
+/// so that a renamed field cannot silently lose its rule.
 final class SchemaOverlay {
 
   private static final Pattern STEP = Pattern.compile("\\.?([^.\\[]+)|(\\[])");
@@ -19,7 +19,8 @@ final class SchemaOverlay {
     }
   }
 
-  /// Objects member by member; null takes a member away; anything else replaces.
+  /// Merges like a JSON merge patch: objects merge recursively, null removes a field, and any other
+  /// value replaces it.
   static void merge(ObjectNode target, ObjectNode members) {
     members
         .properties()

@@ -1,5 +1,5 @@
-/// The CRDs: how they are generated from the kinds, that the committed files are not stale, and the
-/// schema rules as rows for whoever has a real API server (contract 01 §6.2).
+/// Generates the CRDs, checks that the committed files are up to date, and provides schema
+/// validation cases for tests against a real API server.
 @NullMarked
 package io.nodewright.api.crd;
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Pods of our Jobs: the facts that the rows of 03 §12.1 and §12.4 look at.
+/// Converts the pods of stage Jobs to the attempts that the engine sees.
 class AttemptViewsTest {
 
   private static final String META =
@@ -79,7 +79,7 @@ class AttemptViewsTest {
   }
 
   @Test
-  void aDisruptionIsRead() { // JA1
+  void aDisruptionIsRead() {
     assertEquals(
         true,
         attempt("status: {phase: Failed, conditions: [{type: DisruptionTarget, status: 'True'}]}")
@@ -93,7 +93,7 @@ class AttemptViewsTest {
   }
 
   @Test
-  void aDeletionIsRead() { // JA2
+  void aDeletionIsRead() {
     Pod pod = Yaml.read(Pod.class, META);
     pod.getMetadata().setDeletionTimestamp("2026-03-04T10:16:00Z");
     assertEquals(true, AttemptViews.of(pod).orElseThrow().attempt().deleting());
@@ -114,7 +114,7 @@ class AttemptViewsTest {
   }
 
   @Test
-  void aPodWithoutOurLabelIsNotOurs() { // 03 §12.4
+  void aPodWithoutOurLabelIsNotOurs() {
     Pod pod = Yaml.read(Pod.class, META);
     pod.getMetadata().setLabels(null);
     assertEquals(Optional.empty(), AttemptViews.of(pod));
@@ -128,7 +128,7 @@ class AttemptViewsTest {
   }
 
   @Test
-  void aPodWithUnreadableIdentityIsKnownByItsLabelsAndTellsNothing() { // 02 §4.21
+  void aPodWithUnreadableIdentityIsKnownByItsLabelsAndTellsNothing() {
     OwnedAttempt pod = unreadable(META);
     assertEquals(
         new JobKey("nw", new PackageRef("a", "1.0.0"), Stage.CONFIG, "worker-7"), pod.key());
@@ -136,7 +136,7 @@ class AttemptViewsTest {
   }
 
   @Test
-  void aPodThatNothingTellsOfIsPassedOver() { // 02 §4.21
+  void aPodThatNothingTellsOfIsPassedOver() {
     String bare = META.replace("a-1.0.0", "a").replace("\"stage\":\"apply\"", "\"x\":1");
     assertEquals(Optional.empty(), AttemptViews.of(Yaml.read(Pod.class, bare)));
   }

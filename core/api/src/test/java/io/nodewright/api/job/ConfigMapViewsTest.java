@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/// Our ConfigMaps: 03 §10.
+/// Converts package and node-metadata ConfigMaps to the engine's views.
 class ConfigMapViewsTest {
 
   private static final String PACKAGE =

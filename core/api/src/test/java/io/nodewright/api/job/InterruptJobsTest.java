@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The Job of an interrupt, by contract 03 §9 and the rows of 03 §22.
+/// Checks the Job that is built for an interrupt.
 class InterruptJobsTest {
 
   private static final String P = "nodewright.nvidia.com/";
@@ -48,7 +48,7 @@ class InterruptJobsTest {
   private static final Interrupt.Of REBOOT = new Interrupt.Of(Interrupt.Type.REBOOT, List.of());
 
   @Test
-  @DisplayName("03 §21 the second example, field by field")
+  @DisplayName("a service interrupt Job matches the golden file")
   void theExampleOfTheContract() throws IOException {
     KubernetesSerialization serialization = new KubernetesSerialization();
     Job golden;
@@ -62,7 +62,7 @@ class InterruptJobsTest {
   }
 
   @Test
-  @DisplayName("OnFailure, a deadline of the Job alone, no failure policy, no end of retries")
+  @DisplayName("the Job uses OnFailure, a Job-level deadline, no failure policy and unlimited retries")
   void j4() {
     Job job = job(Stage.INTERRUPT, REBOOT, -1, Duration.ofSeconds(90));
 
@@ -74,38 +74,38 @@ class InterruptJobsTest {
   }
 
   @Test
-  @DisplayName("without a bound there is no deadline")
+  @DisplayName("a zero timeout sets no deadline")
   void j5() {
     assertNull(
         job(Stage.INTERRUPT, REBOOT, -1, Duration.ZERO).getSpec().getActiveDeadlineSeconds());
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("arguments14")
+  @MethodSource("encodedInterrupts")
   void j14(String rule, Interrupt.Of interrupt, String base64) {
     assertEquals(base64, InterruptArgument.write(interrupt));
     assertEquals(interrupt, InterruptArgument.read(base64));
   }
 
-  static Stream<Arguments> arguments14() {
+  static Stream<Arguments> encodedInterrupts() {
     return Stream.of(
-        arguments("03 §9 a reboot", REBOOT, "eyJ0eXBlIjoibm9kZV9yZXN0YXJ0In0="),
+        arguments("a reboot", REBOOT, "eyJ0eXBlIjoibm9kZV9yZXN0YXJ0In0="),
         arguments(
-            "services",
+            "restarting named services",
             SERVICES,
             "eyJ0eXBlIjoic2VydmljZV9yZXN0YXJ0Iiwic2VydmljZXMiOlsiY29udGFpbmVyZCIsImNyb24iXX0="),
         arguments(
-            "03 §9 all services",
+            "restarting all services",
             new Interrupt.Of(Interrupt.Type.RESTART_ALL_SERVICES, List.of()),
             "eyJ0eXBlIjoicmVzdGFydF9hbGxfc2VydmljZXMifQ=="),
         arguments(
-            "03 §9 nothing",
+            "a no-op",
             new Interrupt.Of(Interrupt.Type.NOOP, List.of()),
             "eyJ0eXBlIjoibm9fb3AifQ=="));
   }
 
   @Test
-  @DisplayName("an uninstall's interrupt has the same argument and its own stage")
+  @DisplayName("an uninstall interrupt passes the same argument but has its own stage label")
   void j15() {
     Job job = job(Stage.UNINSTALL_INTERRUPT, SERVICES, 3, Duration.ofHours(1));
     Container agent = job.getSpec().getTemplate().getSpec().getInitContainers().getFirst();
@@ -133,7 +133,7 @@ class InterruptJobsTest {
 
   @Test
   @DisplayName(
-      "one init container with fixed cpu and the memory of the setting, the host alone mounted")
+      "the single init container has fixed CPU, the configured memory and only the host mount")
   void j59() {
     PodSpec pod =
         job(Stage.INTERRUPT, REBOOT, -1, Duration.ofHours(1)).getSpec().getTemplate().getSpec();
@@ -148,7 +148,7 @@ class InterruptJobsTest {
   }
 
   @Test
-  @DisplayName("it stays on a node that is not ready, as package pods do")
+  @DisplayName("the pod tolerates a NotReady node indefinitely unless the user sets a limit")
   void tolerations() {
     assertTrue(
         job(Stage.INTERRUPT, REBOOT, -1, Duration.ofHours(1))
@@ -178,7 +178,7 @@ class InterruptJobsTest {
   }
 
   @Test
-  @DisplayName("what was built is read back: covered packages and allowance")
+  @DisplayName("the covered packages and the restart allowance can be read back from the Job")
   void readBack() {
     JobFacts read =
         JobViews.of(job(Stage.INTERRUPT, SERVICES, 3, Duration.ofHours(1))).orElseThrow();

@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Jobs as the engine sees them, by the examples of 03 §21.
+/// Converts Jobs to the views that the engine sees.
 class JobViewsTest {
 
   private static final String OWNER = "4f6c2e0a-9d1b-4c55-8f55-2f1f0d6a7b31";
@@ -54,7 +54,7 @@ class JobViewsTest {
   }
 
   @Test
-  void itsTemplateIsWhatIsComparedWithTheSpec() { // 03 §11.2
+  void itsTemplateIsWhatIsComparedWithTheSpec() {
     assertEquals(
         new JobTemplate(
             List.of("tuning-init", "tuning-apply", "tuning-applycheck"),
@@ -73,7 +73,7 @@ class JobViewsTest {
   }
 
   @Test
-  void aPackagesOwnEntryOfAnOperatorVariableStays() { // J9
+  void aPackagesOwnEntryOfAnOperatorVariableStays() {
     Job job = packageJob();
     job.getSpec()
         .getTemplate()
@@ -153,7 +153,7 @@ class JobViewsTest {
   }
 
   @Test
-  void anUnreadableAnnotationFallsBackToTheTemplateThenToTheLabels() { // 02 §4.21
+  void anUnreadableAnnotationFallsBackToTheTemplateThenToTheLabels() {
     Job job = packageJob();
     job.getMetadata().getAnnotations().put(Keys.PACKAGE, "broken");
     assertEquals(TUNING, facts(job).key());
@@ -173,7 +173,7 @@ class JobViewsTest {
   }
 
   @Test
-  @DisplayName("a Job of somebody else, or of nobody, is not ours whatever its labels say")
+  @DisplayName("a Job with a different controller, or none, is ignored regardless of its labels")
   void anotherController() {
     Job job = packageJob();
     job.getMetadata().getOwnerReferences().getFirst().setKind("CronJob");

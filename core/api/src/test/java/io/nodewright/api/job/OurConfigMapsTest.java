@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The ConfigMaps of contract 03 §10.
+/// Checks the package and node-metadata ConfigMaps that the operator creates.
 class OurConfigMapsTest {
 
   private static final String P = "nodewright.nvidia.com/";
@@ -26,7 +26,7 @@ class OurConfigMapsTest {
   private final OurConfigMaps builder = new OurConfigMaps(aStage().settings());
 
   @Test
-  @DisplayName("no configMap: the ConfigMap exists with empty data")
+  @DisplayName("a package without config still gets a ConfigMap, with empty data")
   void ofAPackageWithoutConfig() {
     ConfigMap map = builder.ofPackage(anOwner(), aStage().spec());
 
@@ -43,7 +43,7 @@ class OurConfigMapsTest {
   }
 
   @Test
-  @DisplayName("03 §10.2 three keys, compact, sorted")
+  @DisplayName("a node's metadata ConfigMap has three keys, each holding compact, sorted JSON")
   void ofANode() {
     ConfigMap map =
         builder.ofNode(

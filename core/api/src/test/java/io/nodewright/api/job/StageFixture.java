@@ -21,7 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The stage of contract 03 §21, without what only some packages have; tests change what matters.
+/// Builds a minimal apply stage of the package `tuning`. Each test overrides only the fields that
+/// it checks.
 final class StageFixture {
 
   static final String UID = "4f6c2e0a-9d1b-4c55-8f55-2f1f0d6a7b31";

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The Job of a package stage, by the rows of contract 03 §22.
+/// Checks the Job that is built for a package stage.
 class StageJobsTest {
 
   private static final String P = "nodewright.nvidia.com/";
 
   @Test
-  @DisplayName("03 §21 the first example, field by field")
+  @DisplayName("an apply Job matches the golden file")
   void theExampleOfTheContract() throws IOException {
     Job built =
         aStage()
@@ -56,7 +56,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("exactly the labels of §3, name by the vector of §2")
+  @DisplayName("the Job has the expected name, and its pod template has the same labels")
   void j1() {
     Job job = aStage().job();
 
@@ -74,7 +74,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("a node name of 82 characters: label by T, full name in nodeName")
+  @DisplayName("a long node name is shortened in the label but not in nodeName")
   void j2() {
     String node = "a".repeat(70) + ".example.com";
 
@@ -85,7 +85,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("Never, pod-level deadline alone, Ignore rule, replacement Failed, no TTL")
+  @DisplayName("the Job never restarts containers, limits each pod's run time, ignores disruptions and has no TTL")
   void j3() {
     Job job = aStage().job();
 
@@ -99,7 +99,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("no bound: both deadline fields absent")
+  @DisplayName("a zero timeout sets neither deadline field")
   void j5() {
     Job job = aStage().within(Duration.ZERO).job();
 
@@ -108,7 +108,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("stageTimeout 90s: 90; part of a second is rounded up, to 1 at least")
+  @DisplayName("the timeout is rounded up to whole seconds")
   void j6() {
     assertEquals(90, pod(aStage().within(Duration.ofSeconds(90)).job()).getActiveDeadlineSeconds());
     assertEquals(2, pod(aStage().within(Duration.ofMillis(1500)).job()).getActiveDeadlineSeconds());
@@ -116,7 +116,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("containerSHA on -init and done")
+  @DisplayName("containerSHA pins the image of the first init container and of the main container")
   void j7() {
     String digest = "sha256:" + "0".repeat(64);
 
@@ -127,7 +127,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("agentImageOverride on work and check, not on -init")
+  @DisplayName("agentImageOverride applies to the step and check containers only")
   void j8() {
     PodSpec pod = pod(aStage().withAgent("example/agent:8").job());
 
@@ -137,7 +137,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("the user's SKYHOOK_NODE_ORDER before the operator's, which is last")
+  @DisplayName("the operator's SKYHOOK_NODE_ORDER comes after the user's, so it takes precedence")
   void j9() {
     Container work =
         pod(aStage().withEnv("SKYHOOK_NODE_ORDER", "9").job()).getInitContainers().get(1);
@@ -149,7 +149,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("config keys b, a: two subPath mounts, a first, on all three")
+  @DisplayName("every init container mounts each config key by subPath, in sorted order")
   void j10() {
     PodSpec pod = pod(aStage().withConfig("b", "2").withConfig("a", "1").job());
 
@@ -164,7 +164,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("no configMap: no package volume")
+  @DisplayName("a package without config gets no package volume")
   void j11() {
     PodSpec pod = pod(aStage().job());
 
@@ -174,7 +174,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("an additional toleration not-ready/NoExecute/60 replaces default #4")
+  @DisplayName("an additional not-ready toleration replaces the default one")
   void j12() {
     Toleration minute =
         new Toleration("node.kubernetes.io/not-ready", "Exists", "", "NoExecute", 60);
@@ -193,7 +193,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("IMAGE_PULL_SECRET empty: no imagePullSecrets; else that one")
+  @DisplayName("imagePullSecrets is set only if a pull secret is configured")
   void j13() {
     assertEquals(List.of(), pod(aStage().job()).getImagePullSecrets());
     assertEquals(
@@ -201,7 +201,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("03 §7 #3 the legacy taint only while it is handled and another")
+  @DisplayName("the legacy taint gets its own toleration only if legacy support is on and the configured taint differs")
   void legacyToleration() {
     assertEquals(4, pod(aStage().withoutLegacy().job()).getTolerations().size());
     assertEquals(
@@ -214,7 +214,7 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("03 §8 the check's container has no hyphen, its step has one")
+  @DisplayName("the check container's name has no hyphen before check, but its argument has one")
   void checkNames() {
     Container check = pod(aStage().of(Stage.POST_INTERRUPT).job()).getInitContainers().get(2);
 
@@ -223,18 +223,18 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("03 §8.4 no resources set: none at all")
+  @DisplayName("a package without resources gets no requests or limits")
   void noResources() {
     assertNull(pod(aStage().job()).getInitContainers().getFirst().getResources());
   }
 
   @Test
-  @DisplayName("03 §9 an interrupt stage is built elsewhere")
+  @DisplayName("building a stage Job for an interrupt throws")
   void interrupts() {
     assertThrows(IllegalStateException.class, () -> aStage().of(Stage.INTERRUPT).job());
   }
 
-  /// The same object with sorted members, a line each.
+  /// Pretty-prints the JSON with sorted keys, so that a mismatch gives a readable diff.
   private static String sorted(String json) {
     JsonMapper mapper =
         JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();

@@ -28,7 +28,7 @@ class ConversionTest {
       """);
 
   @Test
-  @DisplayName("the target has the spec, the stamps and flow control, and nothing else")
+  @DisplayName("the mirrored NodeWright has only the spec, the mirror annotations and the pause annotation")
   void target() {
     assertEquals(
         json(

@@ -34,7 +34,7 @@ class LegacyRulesTest {
   private final LegacyRules migrated =
       new LegacyRules(LegacyKind.SKYHOOK, _ -> true, _ -> PolicyPresence.MISSING);
 
-  @ParameterizedTest(name = "changing {0} to {1} violates [{2}]")
+  @ParameterizedTest(name = "changing {0} to {1}")
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -59,7 +59,7 @@ class LegacyRulesTest {
     assertEquals("", rules(unmigrated.onUpdate(json(SKYHOOK), updated)));
   }
 
-  @ParameterizedTest(name = "creating it with {1} violates [{2}]")
+  @ParameterizedTest(name = "changing {0} to {1} before a create")
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -98,7 +98,7 @@ class LegacyRulesTest {
         migrated.onUpdate(json(SKYHOOK), json("metadata: {name: tuning, deletionTimestamp: now}")));
   }
 
-  @ParameterizedTest(name = "status \"{0}\" holds: {1}")
+  @ParameterizedTest(name = "Skyhook status \"{0}\" blocks the migration: {1}")
   @CsvSource({
     "in_progress, true",
     "erroring, true",

@@ -10,7 +10,7 @@ import io.nodewright.engine.snapshot.NodeView.NodeConditions;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/// The two node conditions: 01 §8.2, 02 §2.3.
+/// Patches of the NotReady and Erroring node conditions.
 class ConditionPatchesTest {
 
   private static final NodeView NODE =

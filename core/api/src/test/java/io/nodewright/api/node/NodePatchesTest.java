@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Patches of our keys: what they test, what they change (design, rule 3).
+/// Checks the `test` operations and the changes in JSON patches of a Node.
 class NodePatchesTest {
 
   private static final PackageRef A = new PackageRef("a", "1");
@@ -49,7 +49,8 @@ class NodePatchesTest {
 
   private static final String FRESH = "metadata: {name: n, uid: u-1, labels: {x: z}}";
 
-  /// The tests of what decisions rest on.
+  /// The `test` operation on the nodeState annotation, which guards against decisions made from
+  /// stale state.
   private static final String TOUCHED_RECORDS =
       "{\"op\":\"test\",\"path\":\"/metadata/annotations/nodewright.nvidia.com~1nodeState_nw\",\"value\":\"%s\"},"
           .formatted(escaped("{" + A_MEMBER + "}"));
@@ -71,9 +72,9 @@ class NodePatchesTest {
         patch(TOUCHED, new NodeEdit.PutStatus(Status.IN_PROGRESS)).json());
   }
 
-  /// What a leader sent that then stood still arrives when the next one has gone on.
+  /// A patch from a stalled former leader can arrive after the new leader has made progress.
   @Test
-  @DisplayName("a status is not written over records that it was not made of")
+  @DisplayName("a status patch fails if the package records have changed since they were read")
   void aStatusRestsOnTheRecords() {
     assertTrue(
         patch(TOUCHED, new NodeEdit.PutStatus(Status.ERRORING)).json().contains(TOUCHED_RECORDS));
@@ -121,9 +122,9 @@ class NodePatchesTest {
             .empty());
   }
 
-  /// A reset may take the last annotation of a node between a decision and its write.
+  /// A reset can remove a node's last annotation between a decision and its patch.
   @Test
-  @DisplayName("what a person took away is not written back on a node without annotations")
+  @DisplayName("annotations that a user removed are not written back")
   void whatAPersonTookAwayIsNotWrittenBack() {
     assertTrue(
         NodePatches.ofUnannotated(action(TOUCHED, new NodeEdit.PutStatus(Status.COMPLETE)))
@@ -143,13 +144,13 @@ class NodePatchesTest {
   }
 
   @Test
-  void changedMembersAreMergedAndTheOthersStay() { // LW2, LR5
+  void changedMembersAreMergedAndTheOthersStay() {
     String json = patch(TOUCHED, put(record(B))).json();
     assertTrue(json.contains(escaped("{" + A_MEMBER + "," + B_MEMBER + "}")), json);
   }
 
   @Test
-  void theLastMemberLeavesAnEmptyObject() { // LR2
+  void theLastMemberLeavesAnEmptyObject() {
     NodeEdit removal =
         new NodeEdit.PutRecords(Collections.emptySortedMap(), new TreeSet<>(List.of(A)));
     String json = patch(TOUCHED, removal).json();
@@ -170,7 +171,7 @@ class NodePatchesTest {
   }
 
   @Test
-  @DisplayName("cordon and annotation are one patch, of a node that is schedulable")
+  @DisplayName("one patch cordons a schedulable node and adds the cordon annotation")
   void cordon() {
     assertEquals(
         """
@@ -185,7 +186,7 @@ class NodePatchesTest {
   }
 
   @Test
-  @DisplayName("joining a cordon writes the annotation alone, of a node that is cordoned")
+  @DisplayName("on a node that is already cordoned, only the annotation is added")
   void join() {
     assertEquals(
         """
@@ -199,7 +200,7 @@ class NodePatchesTest {
   }
 
   @Test
-  @DisplayName("the last holder's release names the version that was read")
+  @DisplayName("the last holder of a cordon tests the resourceVersion when it uncordons")
   void release() {
     String cordoned =
         TOUCHED.replace("uid: u-1", "uid: u-1\n  resourceVersion: '7'")

@@ -17,12 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The annotation `nodeState_<nw>`: 02 §2.1 and §4.21.
+/// Parses and serializes the `nodeState_NAME` node annotation.
 class NodeStatesTest {
 
   private static final String SHA = "sha256:" + "0".repeat(64);
 
-  /// The example of 02 §2.1.
   private static final String EXAMPLE =
       """
       {"dax|1.2.3":{"name":"dax","version":"1.2.3","image":"example/dax","stage":"interrupt",\
@@ -65,36 +64,36 @@ class NodeStatesTest {
         arguments("an empty object is an empty record", "{}", "{}"),
         arguments("null reads as empty", "null", "{}"),
         arguments(
-            "unknown members are kept as they are",
+            "unknown fields are preserved",
             member("\"when\":1.50,\"more\":{\"a\":[1e400,\"\\u00e9\"]},\"also\":null"),
             member("\"also\":null,\"more\":{\"a\":[1e400,\"\\u00e9\"]},\"when\":1.50")),
         arguments(
-            "our own sequence stands after what is known; what is none of ours is kept",
+            "sequence is written after the other known fields and before unknown ones",
             member("\"also\":1,\"sequence\":2,\"interruptPending\":true"),
             member("\"interruptPending\":true,\"sequence\":2,\"also\":1")),
         arguments(
-            "a sequence of somebody else's making is kept as it is",
+            "a sequence that is not a number is preserved",
             member("\"sequence\":\"first\""),
             member("\"sequence\":\"first\"")),
         arguments(
-            "interruptPending is last of what is known",
+            "interruptPending is written after restarts and before unknown fields",
             member("\"interruptPending\":true,\"restarts\":1,\"new\":\"x\""),
             member("\"restarts\":1,\"interruptPending\":true,\"new\":\"x\"")),
         arguments(
-            "02-2.1 zero, false and empty are left out",
+            "zero, false and empty values are omitted",
             member("\"restarts\":0,\"interruptPending\":false,\"containerSHA\":\"\""),
             member("")),
         arguments(
-            "02-2.1 null members of ours are absent",
+            "known fields that are null count as absent",
             member("\"restarts\":null,\"interruptPending\":null,\"containerSHA\":null"),
             member("")),
         arguments(
-            "02-2.1 white space does not matter",
+            "white space is ignored",
             " { \"a|1\" : { \"version\" : \"1\", \"name\" : \"a\", \"image\" : \"r/a\","
                 + " \"state\" : \"complete\", \"stage\" : \"config\" } } ",
             member("")),
         arguments(
-            "02-2.1 a missing image reads as empty",
+            "a missing image reads as empty",
             member("").replace("\"image\":\"r/a\",", ""),
             member("").replace("r/a", "")));
   }
@@ -110,32 +109,32 @@ class NodeStatesTest {
   static Stream<Arguments> malformed() {
     String good = member("");
     return Stream.of(
-        arguments("02-4.21 empty string", "", "the text is empty"),
-        arguments("02-4.21 not JSON", "{\"a|1\":", "not JSON"),
-        arguments("02-4.21 not JSON at all", "complete", "not JSON"),
-        arguments("02-4.21 two values", good + "{}", "after the JSON object"),
-        arguments("02-4.21 not an object", "[]", "not a JSON object"),
-        arguments("02-4.21 a text", "\"x\"", "not a JSON object"),
-        arguments("02-4.21 member not an object", "{\"a|1\":null}", "\"a|1\" is not an object"),
-        arguments("02-4.21 name missing", good.replace("\"name\":\"a\",", ""), "name is missing"),
+        arguments("an empty string", "", "the text is empty"),
+        arguments("truncated JSON", "{\"a|1\":", "not JSON"),
+        arguments("plain text", "complete", "not JSON"),
+        arguments("two JSON values", good + "{}", "after the JSON object"),
+        arguments("an array", "[]", "not a JSON object"),
+        arguments("a JSON string", "\"x\"", "not a JSON object"),
+        arguments("an entry that is not an object", "{\"a|1\":null}", "\"a|1\" is not an object"),
+        arguments("a missing name", good.replace("\"name\":\"a\",", ""), "name is missing"),
         arguments(
-            "02-4.21 version missing",
+            "a missing version",
             good.replace("\"version\":\"1\",", ""),
             "version is missing"),
         arguments(
-            "02-4.21 stage missing", good.replace("\"stage\":\"config\",", ""), "stage is missing"),
+            "a missing stage", good.replace("\"stage\":\"config\",", ""), "stage is missing"),
         arguments(
-            "02-4.21 state missing",
+            "a missing state",
             good.replace(",\"state\":\"complete\"", ""),
             "state is missing"),
-        arguments("02-4.21 unknown stage", good.replace("config", "check"), "\"check\""),
-        arguments("02-4.21 unknown state", good.replace("complete", "done"), "\"done\""),
-        arguments("02-4.21 key disagrees", good.replace("a|1", "a|2"), "the key disagrees"),
-        arguments("02-4.21 key without bar", good.replace("a|1", "a"), "the key disagrees"),
-        arguments("02-4.21 a number for a text", good.replace("\"1\"", "1"), "is not a string"),
-        arguments("02-4.21 a text for a number", member("\"restarts\":\"2\""), "whole number"),
-        arguments("02-4.21 a huge number", member("\"restarts\":99999999999"), "whole number"),
-        arguments("02-4.21 a text for a flag", member("\"interruptPending\":\"x\""), "true or"));
+        arguments("an unknown stage", good.replace("config", "check"), "\"check\""),
+        arguments("an unknown state", good.replace("complete", "done"), "\"done\""),
+        arguments("a key that does not match the entry", good.replace("a|1", "a|2"), "the key disagrees"),
+        arguments("a key without a version", good.replace("a|1", "a"), "the key disagrees"),
+        arguments("a number instead of a string", good.replace("\"1\"", "1"), "is not a string"),
+        arguments("a string instead of a number", member("\"restarts\":\"2\""), "whole number"),
+        arguments("a number that overflows", member("\"restarts\":99999999999"), "whole number"),
+        arguments("a string instead of a boolean", member("\"interruptPending\":\"x\""), "true or"));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What is read of a Node (01 §8.2).
+/// Converts Nodes to the views that the engine sees.
 class NodeViewsTest {
 
   private static final String STATE =
@@ -76,9 +76,9 @@ class NodeViewsTest {
     assertEquals("b-1", view.bootId());
   }
 
-  @ParameterizedTest(name = "the label value {0}: ignored is {1}")
+  @ParameterizedTest(name = "with label value {0} the node is ignored: {1}")
   @CsvSource({"true, true", "True, false", "1, false", "false, false"})
-  void onlyTheExactWordIgnoresANode(String value, boolean ignored) { // 05 §3.2
+  void onlyTheExactWordIgnoresANode(String value, boolean ignored) {
     String label = "nodewright.nvidia.com/ignore: '" + value + "'";
     assertEquals(ignored, view("metadata: {name: n, labels: {" + label + "}}").ignored());
   }

@@ -10,11 +10,12 @@ import io.nodewright.engine.snapshot.NodeView;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// What a decision rested on, and what stands there when its Job is to be created.
+/// Before a Job is created, the node's live package records are compared with those that the
+/// decision was based on.
 class SeenRecordsTest {
 
   @Test
-  @DisplayName("a record that another process has moved on is not the one that was seen")
+  @DisplayName("records that were changed or removed since the decision do not match")
   void same() {
     Node before = node("{\"p|1.0.0\":{\"name\":\"p\",\"version\":\"1.0.0\",\"stage\":\"apply\"}}");
     Node after = node("{\"p|1.0.0\":{\"name\":\"p\",\"version\":\"1.0.0\",\"stage\":\"config\"}}");

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The stored form of what a node owes. Later releases must keep reading these texts.
+/// The stored format of a node's pending work and rollout record. Later releases must still read
+/// these strings.
 class StoredWorkTest {
 
   @Test

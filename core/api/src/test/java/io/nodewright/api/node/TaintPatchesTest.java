@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Patches of the runtime-required taint touch no taint of others (05 §13).
+/// Patches of the runtime-required taint must leave other taints alone.
 class TaintPatchesTest {
 
   private static final String TAINTED =
@@ -35,7 +35,7 @@ class TaintPatchesTest {
       new Taint("skyhook.nvidia.com", "runtime-required", "NoSchedule");
 
   @Test
-  @DisplayName("both taints go in one patch with the cordon, each tested where it was seen")
+  @DisplayName("one patch removes both taints, testing each at its index, and cordons the node")
   void removal() {
     NodeView seen = view(TAINTED);
     assertEquals(
@@ -64,7 +64,7 @@ class TaintPatchesTest {
   }
 
   @Test
-  @DisplayName("a new node gets taint and mark in one patch, beside what others put there")
+  @DisplayName("one patch adds the taint and its annotations to a new node, keeping other taints")
   void applied() {
     assertEquals(
         """
@@ -85,7 +85,7 @@ class TaintPatchesTest {
   }
 
   @Test
-  @DisplayName("where there are no taints the list is made, and tested to be absent still")
+  @DisplayName("on a node without taints, the patch tests that the list is still absent and creates it")
   void firstTaint() {
     assertEquals(
         """
@@ -99,7 +99,7 @@ class TaintPatchesTest {
   }
 
   @Test
-  @DisplayName("a node without any annotation gets the map too, tested to be absent still")
+  @DisplayName("on a node without annotations, the patch tests that the map is still absent and creates it")
   void firstAnnotation() {
     assertEquals(
         """
@@ -114,7 +114,7 @@ class TaintPatchesTest {
   }
 
   @Test
-  @DisplayName("a rebooted node has its mark: it is written again, and nothing else is tested")
+  @DisplayName("a rebooted node is tainted again without testing its existing autoTaint annotation")
   void rebooted() {
     TaintNode again =
         tainting(

@@ -21,15 +21,14 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// What of a pod is kept, what is recorded of one that blocks, and how evictions are asked for and
-/// refused.
+/// Covers pod views, the drain blocker annotation and eviction requests.
 class PodsTest {
 
   private static final PodViews VIEWS = new PodViews("nodewright");
   private static final PodRef WEB = new PodRef("default", "web-0", "u1");
 
   @Test
-  @DisplayName("a pod of a ReplicaSet, on its node")
+  @DisplayName("a ReplicaSet's pod is read with its node and labels")
   void workload() {
     assertEquals(
         Optional.of(
@@ -48,7 +47,7 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("to ID8 each fact is read where it stands")
+  @DisplayName("every pod property that affects a drain is read")
   void facts() {
     Pod pod =
         pod("DaemonSet", true)
@@ -79,7 +78,7 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("an owner of kind Node makes a mirror; one that controls nothing no controller")
+  @DisplayName("a pod owned by a Node is a mirror pod, and a non-controller owner is not a controller")
   void owners() {
     assertTrue(VIEWS.of(pod("Node", true).build()).orElseThrow().mirror());
     assertEquals(
@@ -87,7 +86,7 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("a package pod is told by namespace and both labels")
+  @DisplayName("a package pod is identified by its namespace and both labels")
   void packagePods() {
     Map<String, String> labels =
         Map.of("nodewright.nvidia.com/name", "nw", "nodewright.nvidia.com/package", "p-1.0.0");
@@ -97,7 +96,7 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("04 §7.1 blockers are written sorted, and read back")
+  @DisplayName("drain blockers are written in sorted order and can be read back")
   void blockers() {
     DrainBlocker budget =
         new DrainBlocker("default", "web-0", BlockReason.POD_DISRUPTION_BUDGET, "no \"room\"");
@@ -118,7 +117,7 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("the call names the pod's UID and carries the grace, rounded up")
+  @DisplayName("the request has a UID precondition and a grace period rounded up to seconds")
   void grace() {
     assertEquals(
         46L,
@@ -131,7 +130,7 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("a refusal is a budget's when its cause says so")
+  @DisplayName("a rejected eviction is attributed to a PodDisruptionBudget only for a 429 with that cause")
   void refusals() {
     Status budget =
         new StatusBuilder()

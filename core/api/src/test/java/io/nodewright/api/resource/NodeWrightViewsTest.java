@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// NodeWrights as the engine sees them: 01 §2 and §3.
+/// Converts NodeWrights to the views that the engine sees.
 class NodeWrightViewsTest {
 
   private static final NodeWrightView COMPLETE =

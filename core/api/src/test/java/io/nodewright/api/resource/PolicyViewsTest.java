@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// DeploymentPolicies as the engine sees them: 01 §5.1.
+/// Converts DeploymentPolicies to the views that the engine sees.
 class PolicyViewsTest {
 
   @Test

@@ -12,35 +12,36 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What of a spec cannot be decoded, when neither schema nor admission has refused it.
+/// Invalid specs that got past the schema and the webhook are reported as problems when they are
+/// parsed.
 class SpecProblemsTest {
 
   static Stream<Arguments> problems() {
     return Stream.of(
         arguments(
-            "a text for a duration, as V26",
+            "a duration that cannot be parsed",
             inPackage("stageTimeout: 10 minutes"),
             "spec.packages.foo.stageTimeout: \"10 minutes\" is not a duration; use e.g. 10m"),
         arguments(
-            "a duration without unit, as V26",
+            "a duration without a unit",
             inPackage("gracefulShutdown: \"5\""),
             "spec.packages.foo.gracefulShutdown: \"5\" is not a duration; use e.g. 10m"),
         arguments(
-            "a negative duration, as V18",
+            "a negative duration",
             inPackage("stageTimeout: -1m"),
             "spec.packages.foo.stageTimeout: \"-1m\" is negative; use 0 or more"),
         arguments(
-            "a negative drain, as V3",
+            "a negative drain timeout",
             "drainConfig: {timeout: -1s}",
             "spec.drainConfig.timeout: \"-1s\" is negative; use 0 or more"),
         arguments(
-            "a text for a quantity, as V26",
+            "a quantity that cannot be parsed",
             inPackage(
                 "resources: {cpuLimit: 1 core, cpuRequest: 1, memoryLimit: 1, memoryRequest: 1}"),
             "spec.packages.foo.resources.cpuLimit: \"1 core\" is not a quantity; use e.g. 500m or"
                 + " 128Mi"),
         arguments(
-            "some resources, as V14",
+            "only some of the four resource fields",
             inPackage("resources: {cpuLimit: 1}"),
             "spec.packages.foo.resources: some of cpuRequest, cpuLimit, memoryRequest, memoryLimit"
                 + " are not set; set all"),
@@ -50,16 +51,16 @@ class SpecProblemsTest {
             "spec.packages.foo.interrupt.type: \"restart\" is not an interrupt type; use"
                 + " service, reboot, noop or restartAllServices"),
         arguments(
-            "a package without version",
+            "a package without a version",
             "packages: {foo: {image: r}}",
             "spec.packages.foo: version of package \"foo\" is blank; a package needs a name and a"
                 + " version"),
         arguments(
-            "an unknown operator, as V5",
+            "an unknown selector operator",
             "nodeSelectors: {matchExpressions: [{key: a, operator: Gt, values: [\"1\"]}]}",
             "spec.nodeSelectors: unknown operator; use In, NotIn, Exists or DoesNotExist"),
         arguments(
-            "both budgets, as V1",
+            "a budget with both percent and count",
             "interruptionBudget: {percent: 1, count: 1}",
             "spec.interruptionBudget: both percent and count are set; remove one"),
         arguments(

@@ -17,11 +17,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a list or a watch that shows it no more does not end.
+/// Which objects stay cached, until a live read confirms their deletion, when a list or watch drops
+/// them.
 class DoubtsTest {
 
   @ParameterizedTest(name = "{0}: {1}")
-  @DisplayName("a Pod that may be at work is not gone because a list came back without it")
+  @DisplayName("a pod that may still be running is not dropped just because a list omits it")
   @CsvSource({
     "PENDING, false",
     "RUNNING, false",
@@ -38,9 +39,9 @@ class DoubtsTest {
         mayVanish, LiveReadRequests.mayVanish(new OwnedAttempt("job", key, true, attempt)));
   }
 
-  @ParameterizedTest(name = "V-taint finalizer {0}, being deleted {1}: {2}")
+  @ParameterizedTest(name = "finalizer {0}, being deleted {1}: {2}")
   @DisplayName(
-      "V-taint a NodeWright that keeps gates shut is not gone because a list came back without it")
+      "a NodeWright that has the finalizer is not dropped just because a list omits it")
   @CsvSource({"true, false, false", "true, true, false", "false, true, true", "false, false, true"})
   void aNodeWright(boolean finalizer, boolean deleting, boolean mayVanish) {
     NodeWright stored =

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Jobs with their Pods, and Pods whose Job was taken away.
+/// Groups pods under their Jobs. An unfinished pod whose Job is gone appears as a lost Job.
 class JobsByNodeTest {
 
   private static final Instant THEN = Instant.parse("2026-03-04T10:15:00Z");
@@ -56,7 +56,7 @@ class JobsByNodeTest {
   }
 
   @Test
-  @DisplayName("a Pod that runs on after its Job was taken away stands for its Job")
+  @DisplayName("a pod that keeps running after its Job is deleted appears as a lost Job")
   void aLostPodStandsForItsJob() {
     appears(job());
     appears(pod(Attempt.Phase.RUNNING));
@@ -71,7 +71,7 @@ class JobsByNodeTest {
   }
 
   @Test
-  @DisplayName("a new leader sees it too, from the Pod alone")
+  @DisplayName("a new leader that sees only the pod also reports a lost Job")
   void aPodAloneStandsForItsJob() {
     appears(pod(Attempt.Phase.PENDING));
 
@@ -79,7 +79,7 @@ class JobsByNodeTest {
   }
 
   @Test
-  @DisplayName("so does one that was taken from its Job, and one whose identity is unreadable")
+  @DisplayName("an orphaned pod with an unreadable identity counts as an unfinished Job")
   void anOrphanStandsForItsJob() {
     appears(new OwnedAttempt("", KEY, false, attempt(Attempt.Phase.UNKNOWN)));
 
@@ -87,7 +87,7 @@ class JobsByNodeTest {
   }
 
   @Test
-  void aPodThatTellsNothingOfItselfShowsWithNoJob() { // 02 §4.21
+  void aPodThatTellsNothingOfItselfShowsWithNoJob() {
     appears(job());
     appears(new OwnedAttempt("job-uid", KEY, false, attempt(Attempt.Phase.FAILED)));
 

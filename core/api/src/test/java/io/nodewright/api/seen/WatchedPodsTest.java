@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// What is remembered about the pods of a draining node.
+/// Tracks the pods and the failed evictions on a draining node.
 class WatchedPodsTest {
 
   private final List<FakeWatch> opened = new ArrayList<>();
@@ -35,7 +35,7 @@ class WatchedPodsTest {
 
             @Override
             public PodWatch ofSelector(LabelSelector selector, Runnable news) {
-              throw new AssertionError("nobody protects pods here");
+              throw new AssertionError("unexpected watch by selector");
             }
           },
           new Enqueuer() {
@@ -48,7 +48,7 @@ class WatchedPodsTest {
           () -> Instant.EPOCH);
 
   @Test
-  @DisplayName("a pod that the decision did not see has the node watched anew")
+  @DisplayName("finding a pod that the watch missed restarts the node's watch")
   void aMissedPodHasTheNodeWatchedAnew() {
     pods.want("nw", new TreeSet<>(Set.of("n1")));
     assertEquals(List.of(), pods.seen().onNodes().get("n1"));
@@ -58,11 +58,11 @@ class WatchedPodsTest {
     assertEquals(2, opened.size());
     assertTrue(opened.getFirst().closed);
     opened.getLast().known = false;
-    assertFalse(pods.seen().onNodes().containsKey("n1"), "nothing is known until it has listed");
+    assertFalse(pods.seen().onNodes().containsKey("n1"), "the pods are unknown until the new watch has synced");
   }
 
   @Test
-  @DisplayName("pods that have gone since are no matter")
+  @DisplayName("pods that were deleted since the decision do not restart the watch")
   void goneSinceIsNoMatter() {
     pods.want("nw", new TreeSet<>(Set.of("n1")));
 

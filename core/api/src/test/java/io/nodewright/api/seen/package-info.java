@@ -1,4 +1,4 @@
-/// What is kept of what was seen.
+/// Tests of the indexes and bookkeeping behind the caches.
 @NullMarked
 package io.nodewright.api.seen;
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Durations of 01 §0, as Go reads them.
+/// Parses durations in the syntax of Go's `time.ParseDuration`.
 class DurationsTest {
 
   @ParameterizedTest

@@ -8,7 +8,8 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a user wrote and what an API server 1.34 gives back for it are one text.
+/// An env entry has the same canonical JSON before and after an API server (1.34) applies its
+/// defaults.
 class EnvEntriesTest {
 
   @ParameterizedTest

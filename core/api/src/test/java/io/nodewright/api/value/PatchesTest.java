@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// The texts of patches.
 class PatchesTest {
 
-  /// Maps of the JDK have another order in each process; a patch that is sent again by the next
-  /// process is the same text.
+  /// The iteration order of `Map.of` differs between JVM runs, but a patch that is resent after a
+  /// restart must be identical.
   @Test
   void theOrderOfMapsDoesNotShow() {
     Map<String, Object> forth = new LinkedHashMap<>();

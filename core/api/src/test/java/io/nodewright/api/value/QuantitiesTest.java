@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Quantities of 01 §0: every text that the schema lets through is a number.
+/// Parses Kubernetes resource quantities.
 class QuantitiesTest {
 
   @ParameterizedTest

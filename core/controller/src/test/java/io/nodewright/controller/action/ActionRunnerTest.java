@@ -20,7 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Many lists at a time, each by itself.
+/// The runner executes the action sequences of different nodes concurrently and independently.
 @Timeout(20)
 class ActionRunnerTest {
 
@@ -51,7 +51,7 @@ class ActionRunnerTest {
 
     runner.startNodes(aDecision(aList("n1", anAction("slow")), aList("n2", anAction("quick"))));
 
-    assertEquals("all", woken.take()); // n2
+    assertEquals("all", woken.take()); // n2 has finished
     assertEquals(Map.of("n1", "tuning"), runner.busyNodes());
     answer.countDown();
     assertEquals("all", woken.take());

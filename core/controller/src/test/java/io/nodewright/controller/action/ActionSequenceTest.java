@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// What becomes of one list.
+/// How one action sequence handles retries, failures and shutdown.
 class ActionSequenceTest {
 
   private final FakePerformer cluster = new FakePerformer();
@@ -43,7 +43,7 @@ class ActionSequenceTest {
   }
 
   @Test
-  @DisplayName("a busy server is asked again after ever longer pauses")
+  @DisplayName("requests to a busy API server are retried with exponential back-off")
   void aBusyServerIsAskedAgainAfterEverLongerPauses() throws InterruptedException {
     cluster.answers(
         "record",

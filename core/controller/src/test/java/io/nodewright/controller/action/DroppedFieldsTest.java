@@ -36,7 +36,7 @@ class DroppedFieldsTest {
   }
 
   @Test
-  @DisplayName("fields that do not come back are named, once for all Jobs")
+  @DisplayName("Job fields that the API server drops are logged only once")
   void droppedFieldsAreNamedOnce() {
     Job stripped =
         new JobBuilder(whole())
@@ -57,7 +57,7 @@ class DroppedFieldsTest {
   }
 
   @Test
-  @DisplayName("nothing is said of a Job that came back whole")
+  @DisplayName("nothing is logged if the API server keeps every field")
   void aWholeJobIsSilent() {
     fields.check(whole(), new JobBuilder(whole()).editSpec().withSuspend(false).endSpec().build());
 

@@ -8,11 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A cluster that answers as it is told to, and remembers what it was asked. Answers are given in
-/// order, the last one for ever; without any it does what is asked.
+/// Records the actions that it is asked to perform and returns scripted outcomes. Outcomes are used
+/// in order and the last one repeats. An action without a script succeeds.
 final class FakePerformer implements Performer {
 
-  /// One answer.
+  /// A scripted outcome, which may throw or block.
   interface Answer {
     Outcome give();
   }

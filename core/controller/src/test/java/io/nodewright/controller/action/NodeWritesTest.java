@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Looks for nodes that are not seen, and taints that are not allowed.
+/// Covers live reads that confirm a node's state, and taint patches that the API server rejects.
 class NodeWritesTest {
 
   private static final String PATCH = "PATCH /api/v1/nodes/n1";
@@ -35,14 +35,14 @@ class NodeWritesTest {
   private final NodeWrites writes = new NodeWrites(server, caches, events, Clock.systemUTC());
 
   @Test
-  @DisplayName("nodes that are not seen and not there are gone")
+  @DisplayName("nodes that are missing from both the cache and the API server are confirmed gone")
   void gone() {
     assertEquals(Outcome.UNCHANGED, writes.confirmGone(confirm("n1", "n2")));
     assertEquals(2, server.requests().size());
   }
 
   @Test
-  @DisplayName("one that is there all the same is seen from then on, and nothing more is done")
+  @DisplayName("a node that exists but is not cached is added to the cache and ends the sequence")
   void thereAllTheSame() {
     server.answers("GET /api/v1/nodes/n2", node("n2"));
 
@@ -54,7 +54,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("a look that fails is no answer")
+  @DisplayName("a failed read does not confirm that a node is gone")
   void noAnswer() {
     server.refuses("GET /api/v1/nodes/n1", new StatusBuilder().withCode(503));
 
@@ -62,7 +62,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("a node that carries what was decided on may lose something")
+  @DisplayName("an unchanged node is confirmed")
   void asItWasSeen() {
     server.answers("GET /api/v1/nodes/n1", node("n1"));
 
@@ -70,7 +70,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("one that carries something else is seen from then on, and loses nothing")
+  @DisplayName("a changed node updates the cache and ends the sequence")
   void carryingSomethingElse() {
     Node now = node("n1");
     now.getMetadata().setAnnotations(Map.of(Keys.PREFIX + "status_tuning", "complete"));
@@ -82,7 +82,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("nor does one that is gone, or another one of that name")
+  @DisplayName("a deleted or recreated node ends the sequence")
   void noLongerThatNode() {
     assertEquals(
         new Outcome.Ended("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
@@ -95,7 +95,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("a node that was deleted meanwhile is asked for once, and not seen any more")
+  @DisplayName("a deleted node is patched only once and then removed from the cache")
   void deletedMeanwhile() {
     caches.nodes().answered(node("n1"));
 
@@ -108,7 +108,7 @@ class NodeWritesTest {
   }
 
   @Test
-  @DisplayName("a taint that the API server does not allow is told on the node")
+  @DisplayName("a rejected taint emits an event on the node")
   void aTaintThatIsNotAllowed() {
     server.refuses(
         PATCH,
@@ -125,11 +125,11 @@ class NodeWritesTest {
     String event = server.events().getFirst();
     assertTrue(event.contains("\"reason\":\"AutoTaint\""), event);
     assertTrue(event.contains("[tuning] cannot apply taint gate=yes:NoSchedule: nodes"), event);
-    assertEquals(1, patches(), "it is not asked again in another way");
+    assertEquals(1, patches(), "no fallback patch is sent");
   }
 
   @Test
-  @DisplayName("a test that failed is no refusal, and nothing is told of it")
+  @DisplayName("a failed JSON Patch test is not a rejection and emits no event")
   void aTestThatFailed() {
     server.refuses(
         PATCH,

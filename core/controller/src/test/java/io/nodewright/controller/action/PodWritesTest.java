@@ -31,7 +31,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// How pods are asked to leave, and what each answer means.
+/// Covers pod eviction and deletion, and how each API response is handled.
 class PodWritesTest {
 
   private static final String EVICTION = "POST /api/v1/namespaces/work/pods/web/eviction";
@@ -50,7 +50,7 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("an eviction names the pod's UID and its grace, and then the pod goes")
+  @DisplayName("an eviction carries the pod's UID and grace period, and marks the pod as terminating")
   void evicts() {
     server.answers(EVICTION, new StatusBuilder().withStatus("Success").build());
 
@@ -63,7 +63,7 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("a deletion names the UID too, and leaves the pod's own grace when none is set")
+  @DisplayName("a deletion carries the pod's UID, and omits the grace period if none is configured")
   void deletes() {
     server.answers(DELETION, pod());
 
@@ -76,9 +76,9 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("that it is gone, or another has its name, is success")
+  @DisplayName("a pod that is already gone or replaced counts as success")
   void gone() {
-    assertEquals(Outcome.DONE, writes.evict(eviction(Duration.ZERO))); // nobody told: 404
+    assertEquals(Outcome.DONE, writes.evict(eviction(Duration.ZERO))); // no response is prepared, so the server returns 404
     assertTrue(onNode().getFirst().terminating());
 
     server.refuses(DELETION, refusal(409, "the UID in the precondition does not match"));
@@ -86,7 +86,7 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("a budget's refusal is remembered with its text, and is nobody's failure")
+  @DisplayName("an eviction denied by a PodDisruptionBudget is recorded with its message and is not a failure")
   void refusedByBudget() {
     server.refuses(
         EVICTION,
@@ -106,7 +106,7 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("any other answer is told on the node, and is left to a later pass")
+  @DisplayName("any other eviction error emits an event on the node and is retried in a later reconcile")
   void failed() {
     server.refuses(EVICTION, refusal(403, "pods/eviction is forbidden"));
 
@@ -122,7 +122,7 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("an interrupt's list finds a pod that was not seen: then it is not begun")
+  @DisplayName("an interrupt does not start if a live list finds a pod that the watch missed")
   void aPodThatWasNotSeen() {
     server.answers(
         "GET /api/v1/pods",
@@ -135,7 +135,7 @@ class PodWritesTest {
 
     assertInstanceOf(
         Outcome.Ended.class, writes.confirm(new Action.ConfirmPods("n1", new TreeSet<>())));
-    assertEquals(2, watches.started, "watched anew");
+    assertEquals(2, watches.started, "the watch is restarted");
     assertEquals("{spec.nodeName=n1} {}", server.requests().getFirst().body());
   }
 
@@ -168,7 +168,7 @@ class PodWritesTest {
         .build();
   }
 
-  /// Shows the one pod for ever.
+  /// Counts the watches that are started. Each one always reports the same pod.
   private static final class OneWatch implements PodWatches {
     private int started;
 
@@ -193,7 +193,7 @@ class PodWritesTest {
 
     @Override
     public PodWatch ofSelector(LabelSelector selector, Runnable news) {
-      throw new AssertionError("nobody protects pods here");
+      throw new AssertionError("unexpected watch by selector");
     }
   }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// In which order requests are sent.
+/// Covers the priority order and the rate limit of API requests.
 @Timeout(20)
 class RequestGateTest {
 
@@ -25,11 +25,11 @@ class RequestGateTest {
     RequestGate gate =
         new RequestGate(new SystemScheduler(), 1, new TokenBucket(System::nanoTime, 1e9, 1e9));
     gate.enter(
-        new Priority(Priority.Level.OWN, 0)); // while this one is in flight, the others gather
+        new Priority(Priority.Level.OWN, 0)); // holds the only permit, so the others queue up
     waits(gate, "new 3", Priority.Level.NEW, 3);
-    waits(gate, "at work 5", Priority.Level.IN_PROGRESS, 5);
+    waits(gate, "in progress 5", Priority.Level.IN_PROGRESS, 5);
     waits(gate, "new 1", Priority.Level.NEW, 1);
-    waits(gate, "at work 4", Priority.Level.IN_PROGRESS, 4);
+    waits(gate, "in progress 4", Priority.Level.IN_PROGRESS, 4);
     waits(gate, "own 6", Priority.Level.OWN, 6);
 
     gate.leave();
@@ -37,7 +37,7 @@ class RequestGateTest {
       thread.join();
     }
 
-    assertEquals(List.of("own 6", "at work 4", "at work 5", "new 1", "new 3"), order);
+    assertEquals(List.of("own 6", "in progress 4", "in progress 5", "new 1", "new 3"), order);
   }
 
   @Test
@@ -86,7 +86,7 @@ class RequestGateTest {
     assertEquals(true, System.nanoTime() - begun >= Duration.ofMillis(19).toNanos());
   }
 
-  /// Begins to wait in a thread; returns when it waits.
+  /// Starts a thread that enters the gate, and returns once that thread is blocked.
   private Thread waits(RequestGate gate, String name, Priority.Level level, int number)
       throws InterruptedException {
     CountDownLatch begun = new CountDownLatch(1);

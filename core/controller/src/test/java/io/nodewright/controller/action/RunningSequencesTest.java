@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What a sequence in flight holds back.
+/// Which reconciles and nodes have to wait for an action sequence that is in flight.
 class RunningSequencesTest {
 
   private final FakePerformer cluster = new FakePerformer();

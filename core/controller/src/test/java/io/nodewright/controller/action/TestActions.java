@@ -13,7 +13,7 @@ import io.nodewright.engine.status.PublishedStatus;
 import java.time.Instant;
 import java.util.List;
 
-/// Actions and decisions for the tests of this package; what they are on does not matter there.
+/// Minimal actions and decisions, for tests that do not care what an action does.
 final class TestActions {
 
   private TestActions() {}

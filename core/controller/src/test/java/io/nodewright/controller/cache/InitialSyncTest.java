@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// What a new leader waits for.
+/// A new leader lists Jobs from the API server before it reconciles.
 class InitialSyncTest {
 
   private static final String JOBS = "GET /apis/batch/v1/namespaces/nodewright/jobs";
@@ -30,7 +30,7 @@ class InitialSyncTest {
           term::get);
 
   @Test
-  @DisplayName("who begins to lead knows the Jobs of the leader before, whatever it watched")
+  @DisplayName("a new leader learns of Jobs that its watch has not delivered yet")
   void jobsThatNoWatchHasShown() {
     server.answers(
         JOBS,
@@ -46,7 +46,7 @@ class InitialSyncTest {
   }
 
   @Test
-  @DisplayName("without an answer it goes on looking, and the next term has a look of its own")
+  @DisplayName("a failed list is retried, and each leadership term needs its own list")
   void rebased() {
     server.refuses(JOBS, new StatusBuilder().withCode(403));
     look.begin();
@@ -62,7 +62,7 @@ class InitialSyncTest {
   }
 
   @Test
-  @DisplayName("a look of an earlier term that is answered last changes nothing")
+  @DisplayName("a late response from an earlier leadership term changes nothing")
   void answeredLate() {
     server.answers(JOBS, new JobListBuilder().withMetadata(new ListMeta()).build());
     look.begin();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// When a Job counts as gone.
+/// When a live read may remove a deleted Job from the cache.
 class JobReadsTest {
 
   private static final String PODS = "GET /api/v1/namespaces/nodewright/pods";
@@ -28,7 +28,7 @@ class JobReadsTest {
   }
 
   @Test
-  @DisplayName("a Job is not gone before the Pod that it left is seen")
+  @DisplayName("a deleted Job stays cached until its running pod is cached")
   void aPodThatIsNotSeen() {
     server.answers(PODS, new PodListBuilder().withItems(SeenJobs.pod("Running")).build());
 
@@ -37,11 +37,11 @@ class JobReadsTest {
 
     caches.attempts().put("pod", SeenJobs.pod("Running"));
     reads.reread(seen());
-    assertEquals(List.of("pod"), namesOnTheNode(), "the Pod stands for its Job");
+    assertEquals(List.of("pod"), namesOnTheNode(), "the pod appears as a lost Job");
   }
 
   @Test
-  @DisplayName("Pods that have ended hold nothing")
+  @DisplayName("finished pods do not keep a deleted Job cached")
   void aPodThatHasEnded() {
     server.answers(PODS, new PodListBuilder().withItems(SeenJobs.pod("Failed")).build());
 
@@ -54,7 +54,7 @@ class JobReadsTest {
   }
 
   @Test
-  @DisplayName("a Job that had finished goes without a look for Pods")
+  @DisplayName("a finished Job is removed without listing its pods")
   void aJobThatHadFinished() {
     caches.jobs().put("job", SeenJobs.job("Complete"));
 

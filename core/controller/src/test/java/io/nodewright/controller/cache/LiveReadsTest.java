@@ -12,7 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// How what is not shown any more is looked for.
+/// Scheduling, retries and the concurrency limit of reads that bypass the cache.
 class LiveReadsTest {
 
   private final Deque<Runnable> later = new ArrayDeque<>();

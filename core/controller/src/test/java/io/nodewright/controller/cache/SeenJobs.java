@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.nodewright.api.Keys;
 import java.util.Map;
 
-/// A Job of ours on node `n1`, and its Pod.
+/// Fixtures: a stage Job on node `n1`, and its pod.
 final class SeenJobs {
 
   private static final Map<String, String> LABELS =

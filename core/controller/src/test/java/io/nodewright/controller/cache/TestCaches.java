@@ -6,12 +6,12 @@ import io.nodewright.api.seen.LiveReadRequests;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.snapshot.NodeWrightView;
 
-/// Caches that no watch fills, for tests of what requests bring into them.
+/// Caches without watches, for testing how API responses update them.
 public final class TestCaches {
 
   private TestCaches() {}
 
-  /// Empty ones; they wake nobody and look for nothing.
+  /// Empty caches that never enqueue a reconcile or request a live read.
   public static Caches empty() {
     return new Caches(new NobodySleeps(), new NothingLost());
   }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Whose version wins.
+/// How the cache merges watch events, lists and API responses that arrive out of order.
 class TrimmedCacheTest {
 
   private final List<String> told = new ArrayList<>();
@@ -30,7 +30,7 @@ class TrimmedCacheTest {
             @Override
             public void missing(String view) {
               assertUnlocked();
-              told.add("doubted " + view);
+              told.add("missing " + view);
             }
           });
 
@@ -103,7 +103,7 @@ class TrimmedCacheTest {
     watched(anObject("10", "old"));
     cache.answered(withUid(anObject("20", "new"), "second"));
 
-    cache.remove("name"); // the watch tells of the first one's end
+    cache.remove("name"); // the watch reports the deletion of the first object
 
     assertEquals(Optional.of("new"), cache.view("name"));
     watched(withUid(anObject("20", "new"), "second"));
@@ -124,7 +124,7 @@ class TrimmedCacheTest {
     assertEquals(Optional.of("another"), cache.view("name"));
   }
 
-  /// As by an API server that lags behind the one that told of the end.
+  /// A lagging API server can replay events from before the deletion.
   @Test
   void whatWentDoesNotComeBackByAnOlderEvent() {
     watched(anObject("12", "a"));
@@ -133,7 +133,7 @@ class TrimmedCacheTest {
     watched(anObject("11", "a"));
     assertEquals(Optional.empty(), cache.view("name"));
     assertEquals(0, cache.size());
-    watched(anObject("12", "a")); // a list may have left it out wrongly
+    watched(anObject("12", "a")); // the same version is accepted, since a list may have omitted it wrongly
     assertEquals(Optional.of("a"), cache.view("name"));
   }
 
@@ -143,7 +143,7 @@ class TrimmedCacheTest {
     cache.answeredGone("name", "first");
     cache.remove("name");
 
-    watched(anObject("11", "told once more"));
+    watched(anObject("11", "replayed"));
     assertEquals(Optional.empty(), cache.view("name"));
     watched(withUid(anObject("30", "another"), "second"));
     assertEquals(Optional.of("another"), cache.view("name"));
@@ -177,7 +177,7 @@ class TrimmedCacheTest {
     cache.listed("21");
 
     assertEquals(Optional.of("held"), cache.view("name"));
-    assertEquals(List.of("doubted held"), told);
+    assertEquals(List.of("missing held"), told);
     cache.answeredGone("name", "first");
     assertEquals(Optional.empty(), cache.view("name"));
   }
@@ -187,12 +187,12 @@ class TrimmedCacheTest {
     watched(anObject("10", "held"));
     told.clear();
 
-    assertNull(cache.remove("name")); // nothing for the informer to tell of
+    assertNull(cache.remove("name")); // null, so that the informer reports no deletion
     cache.remove("name");
 
     assertEquals(Optional.of("held"), cache.view("name"));
     assertEquals(List.of("name"), cache.keySet().toList());
-    assertEquals(List.of("doubted held"), told);
+    assertEquals(List.of("missing held"), told);
   }
 
   @Test
@@ -205,7 +205,7 @@ class TrimmedCacheTest {
 
     cache.remove("name");
 
-    assertEquals(List.of("doubted held"), told);
+    assertEquals(List.of("missing held"), told);
   }
 
   @Test
@@ -217,7 +217,7 @@ class TrimmedCacheTest {
 
     cache.remove("name");
 
-    assertEquals(List.of("doubted held"), told);
+    assertEquals(List.of("missing held"), told);
   }
 
   @Test
@@ -281,7 +281,8 @@ class TrimmedCacheTest {
     return object;
   }
 
-  /// Sees one word; an empty one is none of ours, and `held` may not vanish.
+  /// The view of a ConfigMap is its `word` value. An empty value has no view, and the value `held`
+  /// needs a live read before it is dropped.
   private static final class Words implements ViewKind<ConfigMap, String> {
     @Override
     public ConfigMap empty() {

@@ -14,10 +14,10 @@ class StaleConditionsTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a condition from before the reboot is stale, GpuHealthy, GpuHealthy, 09:59:00, true, true",
-    "a newer heartbeat is not, GpuHealthy, GpuHealthy, 10:03:00, true, false",
-    "nor is a condition that the check does not name, GpuHealthy, Ready, 09:59:00, true, false",
+    "a condition with a newer heartbeat is not stale, GpuHealthy, GpuHealthy, 10:03:00, true, false",
+    "a condition that the check does not read is not stale, GpuHealthy, Ready, 09:59:00, true, false",
     "an abandoned reboot makes nothing stale, GpuHealthy, GpuHealthy, 09:59:00, false, false",
-    "NetworkUnavailable is never repeated, NetworkUnavailable, NetworkUnavailable, 09:59:00, true, false"
+    "NetworkUnavailable is never stale, NetworkUnavailable, NetworkUnavailable, 09:59:00, true, false"
   })
   void conditions(
       String title, String type, String named, String heartbeat, boolean completed, boolean stale) {

@@ -15,42 +15,42 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What an answer means. The texts of 422 are those of an API server.
+/// Classifies API errors. The 422 messages are those of a real API server.
 class FailureTest {
 
   static Stream<Arguments> answers() {
     return Stream.of(
-        arguments("not there", code(404), Kind.PRECONDITION),
-        arguments("another version or UID", code(409), Kind.PRECONDITION),
-        arguments("a list that is too old", code(410), Kind.PRECONDITION),
+        arguments("not found", code(404), Kind.PRECONDITION),
+        arguments("a resourceVersion or UID conflict", code(409), Kind.PRECONDITION),
+        arguments("an expired resourceVersion", code(410), Kind.PRECONDITION),
         arguments(
-            "a JSON Patch that does not apply, which names no object",
+            "a JSON Patch that does not apply",
             refusal("the server rejected our request due to an error in our request", "", ""),
             Kind.PRECONDITION),
-        arguments("a 422 of which nothing is known", code(422), Kind.PRECONDITION),
+        arguments("a 422 without details", code(422), Kind.PRECONDITION),
         arguments(
-            "a merge patch of an object that has another UID by now",
+            "a merge patch of an object that was recreated with another UID",
             refusal(
                 "Node \"gpu1\" is invalid: metadata.uid: Invalid value: \"u1\": field is immutable",
                 "Node",
                 "metadata.uid"),
             Kind.PRECONDITION),
         arguments(
-            "an object that its kind does not allow",
+            "an object that fails validation",
             refusal(
                 "Node \"gpu1\" is invalid: spec.taints[1]: Invalid value: \"a b\"",
                 "Node",
                 "spec.taints[1]"),
             Kind.REFUSED),
         arguments(
-            "a policy in the API server, which answers 422 unless told otherwise",
+            "a ValidatingAdmissionPolicy denial, which is a 422 by default",
             refusal(
                 "nodes \"gpu1\" is forbidden: ValidatingAdmissionPolicy 'p' denied request: no",
                 "nodes",
                 ""),
             Kind.REFUSED),
         arguments(
-            "a webhook that answers 422",
+            "a webhook denial with code 422",
             refusal("admission webhook \"w\" denied the request: no", "", ""),
             Kind.REFUSED),
         arguments("a webhook, or a missing permission", code(403), Kind.REFUSED),
@@ -84,10 +84,10 @@ class FailureTest {
   }
 
   private static Status code(int code) {
-    return new StatusBuilder().withCode(code).withMessage("as told").build();
+    return new StatusBuilder().withCode(code).withMessage("any message").build();
   }
 
-  /// A 422 as it is answered; an empty kind or field is left out.
+  /// A 422 response. An empty `kind` or `field` is omitted from its details.
   private static Status refusal(String message, String kind, String field) {
     StatusBuilder status =
         new StatusBuilder().withCode(422).withReason("Invalid").withMessage(message);

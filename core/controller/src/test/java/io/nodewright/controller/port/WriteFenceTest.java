@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/// No write begins after the renew deadline.
+/// No write may start after the leader lease's renew deadline has passed.
 class WriteFenceTest {
 
   private static final long SECOND = 1_000_000_000;
 
-  // Near the end of its range, as a monotonic clock may be.
+  // Starts just below overflow, which `System.nanoTime` is allowed to do.
   private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - 5 * SECOND);
   private final WriteFence fence = WriteFence.closed(clock::get, Duration.ofSeconds(10));
 
@@ -23,7 +23,7 @@ class WriteFenceTest {
   @Test
   void closesByItselfTenSecondsAfterTheRenewalWasAskedFor() {
     long asked = clock.get();
-    clock.addAndGet(3 * SECOND); // the answer was slow
+    clock.addAndGet(3 * SECOND); // a slow response
 
     assertEquals(true, fence.renewed(asked));
     clock.addAndGet(7 * SECOND - 1);
@@ -44,7 +44,7 @@ class WriteFenceTest {
     fence.renewed(clock.get());
     fence.renewed(clock.get());
     assertEquals(1, fence.term());
-    clock.addAndGet(11 * SECOND); // somebody else may lead meanwhile
+    clock.addAndGet(11 * SECOND); // another replica may have been the leader in between
     fence.renewed(clock.get());
     assertEquals(2, fence.term());
   }

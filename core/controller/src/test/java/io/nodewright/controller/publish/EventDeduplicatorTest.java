@@ -9,7 +9,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// What comes of an event that repeats.
+/// Deduplication of repeated Kubernetes Events.
 class EventDeduplicatorTest {
 
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
@@ -17,7 +17,7 @@ class EventDeduplicatorTest {
   private final EventDeduplicator repeats = new EventDeduplicator();
 
   @Test
-  @DisplayName("an event that comes every two seconds for an hour is recorded six times")
+  @DisplayName("a warning that repeats every two seconds for an hour is recorded six times")
   void forHours() {
     int recorded = 0;
     for (int second = 0; second < 3_600; second += 2) {
@@ -30,17 +30,17 @@ class EventDeduplicatorTest {
   }
 
   @Test
-  @DisplayName("other words are another event, and one that was not recorded comes again")
+  @DisplayName("an event is a duplicate only if one with the same note was recently recorded")
   void others() {
     repeats.recorded(event(0, "refused"));
     assertFalse(repeats.repeats(event(2, "refused otherwise")));
     assertFalse(repeats.repeats(event(4, "refused otherwise")));
     assertTrue(repeats.repeats(event(6, "refused")));
-    assertFalse(repeats.repeats(event(67, "refused")), "it happened once more");
+    assertFalse(repeats.repeats(event(67, "refused")), "after a gap it counts as a new occurrence");
   }
 
   @Test
-  @DisplayName("what is normal is told at transitions, each time")
+  @DisplayName("Normal events are never deduplicated")
   void normal() {
     repeats.recorded(event(0, false, "cordoned"));
     assertFalse(repeats.repeats(event(2, false, "cordoned")));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// An event as it is stored.
+/// Checks the Event objects that are sent to the API server, including their size limits.
 class EventWriterTest {
 
   private static final Instant AT = Instant.parse("2026-03-04T10:15:00.123456789Z");
@@ -54,8 +54,9 @@ class EventWriterTest {
     assertNull(event.getRelated());
   }
 
-  /// The API server counts bytes (`len` of Go), and a longer note costs the whole event.
-  @ParameterizedTest(name = "a note of many \"{0}\" is cut to {1} bytes")
+  /// The API server limits the note in bytes, not characters, and rejects the whole event if it is
+  /// too long.
+  @ParameterizedTest(name = "a long note of \"{0}\" characters is truncated to {1} bytes")
   @CsvSource({"x, 1024", "ä, 1023", "€, 1023", "😀, 1023"})
   void hasANoteThatIsTaken(String character, int bytes) {
     String note = about("gpu1", character.repeat(2000), "operator-0").getNote();
@@ -64,7 +65,7 @@ class EventWriterTest {
     assertEquals("…", note.replace(character, ""), "a character is cut in two");
   }
 
-  @ParameterizedTest(name = "a note of {1} times \"{0}\" stays whole")
+  @ParameterizedTest(name = "a note of {1} \"{0}\" characters is not truncated")
   @CsvSource({"x, 1024", "ä, 512", "😀, 256"})
   void leavesANoteThatFits(String character, int times) {
     String note = character.repeat(times);
@@ -72,13 +73,13 @@ class EventWriterTest {
   }
 
   @Test
-  @DisplayName("an instance has at most 128 bytes")
+  @DisplayName("reportingInstance is truncated to 128 bytes")
   void hasAnInstanceThatIsTaken() {
     assertEquals(128, about("gpu1", "why", "o".repeat(200)).getReportingInstance().length());
   }
 
   @Test
-  @DisplayName("a long name is not cut behind a dot or a dash")
+  @DisplayName("a truncated name does not end in a dot or a dash")
   void hasANameThatIsTaken() {
     String node = "n".repeat(247) + "-.node";
     assertEquals("n".repeat(247) + ".abc", about(node, "why", "o").getMetadata().getName());

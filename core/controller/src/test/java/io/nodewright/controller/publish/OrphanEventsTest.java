@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Cordons of NodeWrights that are gone.
+/// Warning events for nodes that are still cordoned by a deleted NodeWright.
 class OrphanEventsTest {
 
   private static final Instant NOW = Instant.parse("2026-11-30T10:00:00Z");
@@ -31,7 +31,7 @@ class OrphanEventsTest {
       new OrphanEvents(told::add, Clock.fixed(NOW, ZoneOffset.UTC));
 
   @Test
-  @DisplayName("a cordon of nobody is told on its node, once")
+  @DisplayName("an orphaned cordon emits one event on its node")
   void toldOnce() {
     orphans.scan(fleet(cordoned("n1", "gone")));
     orphans.scan(fleet(cordoned("n1", "gone")));
@@ -47,7 +47,7 @@ class OrphanEventsTest {
   }
 
   @Test
-  @DisplayName("a cordon whose NodeWright is there is none, until that goes")
+  @DisplayName("a cordon is orphaned only after its NodeWright is deleted")
   void notWhileItIsThere() {
     orphans.scan(fleet(List.of("tuning"), cordoned("n1", "tuning")));
     assertEquals(List.of(), told);
@@ -57,7 +57,7 @@ class OrphanEventsTest {
   }
 
   @Test
-  @DisplayName("one that was given back and is there again is told again")
+  @DisplayName("an orphaned cordon that is removed and reappears is reported again")
   void toldAgain() {
     orphans.scan(fleet(cordoned("n1", "gone")));
     orphans.scan(fleet(cordoned("n1")));
@@ -67,7 +67,7 @@ class OrphanEventsTest {
   }
 
   @Test
-  @DisplayName("two cordons on one node are two")
+  @DisplayName("two orphaned cordons on one node emit two events")
   void eachByItself() {
     orphans.scan(fleet(cordoned("n1", "gone", "left")));
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/// One writer, no write too many, the latest always.
+/// Status writes never overlap, redundant ones are skipped, and the latest status wins.
 class StatusWriterTest {
 
   private long now;
@@ -64,7 +64,7 @@ class StatusWriterTest {
     runNext();
 
     assertEquals(List.of(), written);
-    assertEquals(List.of(), woken); // or a pass would ask for the same write again, for ever
+    assertEquals(List.of(), woken); // otherwise each reconcile would request the same write again
   }
 
   @Test
@@ -82,7 +82,7 @@ class StatusWriterTest {
     assertEquals(List.of(Duration.ZERO, Duration.ofMillis(700)), delays);
   }
 
-  /// Writes take a tenth of the time, unless the status would get too stale.
+  /// Writes are spaced to take a tenth of the time, unless the status would get too stale.
   @ParameterizedTest
   @CsvSource({"1, 9", "5, 5", "25, 1"})
   void whereAWriteTakesLongTheNextOneWaitsLonger(int seconds, int pause) {
@@ -102,13 +102,13 @@ class StatusWriterTest {
     logged.start();
     Logger logger = (Logger) LoggerFactory.getLogger(StatusWriter.class);
     logger.addAppender(logged);
-    logger.setLevel(Level.INFO); // tests are quiet otherwise
+    logger.setLevel(Level.INFO); // the test configuration does not log at this level
     NodeWrightView seen = anObject(PublishedStatus.NONE);
     busy = true;
     for (int i = 0; i < 3; i++) {
       writer.writeSoon(seen, aStatus(i + "/3"));
       runNext(); // the write
-      runNext(); // the read, after a pause
+      runNext(); // the reread, after a back-off
     }
     busy = false;
     writer.writeSoon(seen, aStatus("3/3"));
@@ -143,7 +143,7 @@ class StatusWriterTest {
     runNext(); // the write
     assertEquals(true, writer.writing("tuning"));
     assertEquals(List.of(), woken);
-    runNext(); // the read, after a pause
+    runNext(); // the reread, after a back-off
     assertEquals(false, writer.writing("tuning"));
 
     assertEquals(List.of("read"), written);
@@ -159,7 +159,7 @@ class StatusWriterTest {
 
     assertEquals(false, writer.writing("tuning"));
     assertEquals(List.of("tuning"), woken);
-    writer.writeSoon(seen, aStatus("2/3")); // as the pass does that was woken
+    writer.writeSoon(seen, aStatus("2/3")); // as the enqueued reconcile would
     assertEquals(List.of(Duration.ZERO, Duration.ofSeconds(30)), delays);
     refusal = Optional.empty();
     runNext();

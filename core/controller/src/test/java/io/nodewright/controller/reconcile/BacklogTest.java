@@ -20,7 +20,7 @@ class BacklogTest {
 
   private final Backlog backlog = new Backlog(2);
 
-  @ParameterizedTest(name = "a {0} pod after {1} s leaves room for {2}")
+  @ParameterizedTest(name = "a {0} pod after {1} s leaves room to start {2} nodes")
   @CsvSource({
     "PENDING, 1, 2",
     "RUNNING, 1, 2",

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/// A reconcile that runs longer than its bound is noticed.
+/// The watchdog detects a reconcile or a queue that is stuck.
 class WatchdogTest {
 
   private final AtomicLong clock = new AtomicLong();

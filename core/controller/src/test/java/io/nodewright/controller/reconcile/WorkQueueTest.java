@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// How dense reconciles are.
+/// How the queue coalesces and rate-limits reconciles.
 class WorkQueueTest {
 
   private long now;
@@ -88,8 +88,8 @@ class WorkQueueTest {
   void aRoundWaitsForPassesThatWereNotKnownWhenItWasSet() {
     queue.enqueue("a");
     runNext();
-    queue.enqueue("b"); // set for 20 ms
-    pace.reconcileTook(Duration.ofMillis(100)); // and only now the pass of a ended
+    queue.enqueue("b"); // scheduled with a delay of 20 ms
+    pace.reconcileTook(Duration.ofMillis(100)); // the reconcile of "a" ends only now
 
     runNext();
     assertEquals(List.of("a"), reconciled);
@@ -128,7 +128,7 @@ class WorkQueueTest {
     assertEquals(true, watchdog.healthy());
   }
 
-  /// Lets the time pass that the next task waits for, and runs it.
+  /// Advances the clock by the next task's delay, runs the task and returns the delay.
   private Duration runNext() {
     Delayed next = delayed.removeFirst();
     now += next.delay.toNanos();

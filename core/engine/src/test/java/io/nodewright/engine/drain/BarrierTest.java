@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Pods that must leave by themselves, and the words for it: contract 04 §5 and §7.2.
+/// Pods that match `podNonInterruptLabels` and hold a drain, and the messages about held drains.
 class BarrierTest {
 
   private static final LabelSelector PROTECTED =
@@ -34,17 +34,17 @@ class BarrierTest {
 
   static Stream<Arguments> rows() {
     return Stream.of(
-        arguments("a protected pod holds", PROTECTED, training(), true),
-        arguments("an empty selector protects none", LabelSelector.EVERYTHING, training(), false),
-        arguments("a finished pod does not hold", PROTECTED, training().finished(), false),
-        arguments("a terminating one does", PROTECTED, training().terminating(), true),
-        arguments("another pod does not", PROTECTED, aPod("web"), false),
+        arguments("a protected pod holds the drain", PROTECTED, training(), true),
+        arguments("an empty selector protects no pod", LabelSelector.EVERYTHING, training(), false),
+        arguments("a finished pod does not hold the drain", PROTECTED, training().finished(), false),
+        arguments("a terminating pod holds the drain", PROTECTED, training().terminating(), true),
+        arguments("a pod that does not match does not hold the drain", PROTECTED, aPod("web"), false),
         arguments(
-            "a DaemonSet's, a mirror's or kube-system's pod holds if it matches",
+            "a matching DaemonSet, mirror or kube-system pod holds the drain",
             PROTECTED,
             training().daemonSet().mirror().in("kube-system"),
             true),
-        arguments("a package pod never holds", PROTECTED, training().ofPackage(), false));
+        arguments("a package pod never holds the drain", PROTECTED, training().ofPackage(), false));
   }
 
   private static PodBuilder training() {
@@ -60,7 +60,7 @@ class BarrierTest {
   }
 
   @Test
-  @DisplayName("the message sorts the names of several")
+  @DisplayName("the message sorts the node names")
   void severalNodes() {
     assertEquals(
         "2 nodes blocked by non-interrupt pods (node-a, node-b). Waiting.",
@@ -68,7 +68,7 @@ class BarrierTest {
   }
 
   @Test
-  @DisplayName("the message of twelve nodes names none")
+  @DisplayName("the message omits the names of twelve nodes")
   void manyNodes() {
     assertEquals(
         "12 nodes blocked by non-interrupt pods (list truncated; see controller logs). Waiting.",

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Who cordons, who joins, who releases: contract 04 §4.1, §14 and §15.
+/// When a NodeWright cordons a node, shares an existing cordon, and releases it.
 class CordonTest {
 
   private static final boolean SCHEDULABLE = false;
@@ -31,12 +31,12 @@ class CordonTest {
   static Stream<Arguments> steps() {
     return Stream.of(
         arguments(
-            "a schedulable node is cordoned, and not drained in that pass",
+            "a schedulable node is cordoned, and not drained in the same reconcile",
             node(SCHEDULABLE, NOT_OURS, false),
             new CordonStep.Cordon(),
             false),
         arguments(
-            "also when another NodeWright's annotation is there",
+            "a schedulable node is cordoned even if it has another NodeWright's cordon annotation",
             node(SCHEDULABLE, NOT_OURS, true, "nw2"),
             new CordonStep.Cordon(),
             false),
@@ -46,22 +46,22 @@ class CordonTest {
             new CordonStep.Cordon(),
             false),
         arguments(
-            "a cordon that is stored with our annotation holds",
+            "a node that this NodeWright has cordoned may be drained",
             node(CORDONED, OURS, false),
             new CordonStep.Own(),
             true),
         arguments(
-            "a cordon of another NodeWright is joined first",
+            "another NodeWright's cordon is joined before the drain",
             node(CORDONED, NOT_OURS, false, "nw2"),
             new CordonStep.Join(),
             false),
         arguments(
-            "so is the persistent cordon",
+            "a persistent cordon is joined before the drain",
             node(CORDONED, NOT_OURS, true),
             new CordonStep.Join(),
             false),
         arguments(
-            "a foreign cordon holds and nothing is written",
+            "a node that someone else cordoned may be drained without a write",
             node(CORDONED, NOT_OURS, false),
             new CordonStep.Foreign(),
             true));
@@ -78,7 +78,7 @@ class CordonTest {
   static Stream<Arguments> releases() {
     return Stream.of(
         arguments(
-            "the own annotation goes, the node stays cordoned for the other",
+            "the node stays cordoned while another NodeWright holds the cordon",
             node(CORDONED, OURS, false, "nw2"),
             new CordonRelease.Leave(List.of("cordon_nw2")),
             "[nw1] cordon released, still held by cordon_nw2"),
@@ -93,12 +93,12 @@ class CordonTest {
             new CordonRelease.Leave(List.of("runtimeRequiredCordon")),
             "[nw1] cordon released, still held by runtimeRequiredCordon"),
         arguments(
-            "a foreign cordon is nobody's to lift",
+            "someone else's cordon is never lifted",
             node(CORDONED, NOT_OURS, false),
             new CordonRelease.Nothing(),
             ""),
         arguments(
-            "nor is one that others hold",
+            "a cordon that only other NodeWrights hold is not lifted",
             node(CORDONED, NOT_OURS, false, "nw2"),
             new CordonRelease.Nothing(),
             ""));
@@ -113,22 +113,22 @@ class CordonTest {
   static Stream<Arguments> persistent() {
     return Stream.of(
         arguments(
-            "the cordon comes with the end of the taint, where that is asked for",
+            "a persistent cordon is placed when it is requested",
             node(SCHEDULABLE, NOT_OURS, false),
             true,
             new PersistentCordon.Place()),
         arguments(
-            "and not without it",
+            "no persistent cordon is placed unless it is requested",
             node(SCHEDULABLE, NOT_OURS, false),
             false,
             new PersistentCordon.Nothing()),
         arguments(
-            "uncordoned by hand, the mark goes and the node stays schedulable",
+            "after a manual uncordon the annotation is removed and the node stays schedulable",
             node(SCHEDULABLE, NOT_OURS, true),
             false,
             new PersistentCordon.Unmark()),
         arguments(
-            "it survives while the node is unschedulable",
+            "the annotation stays while the node is unschedulable",
             node(CORDONED, OURS, true),
             false,
             new PersistentCordon.Nothing()));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// One pass over a node that is past the barrier: contract 04 §6.3, §6.4 and §8.
+/// The next step in draining a node that has no protected pods.
 class DrainStepTest {
 
   private static final Instant NOW = Instant.parse("2026-03-04T10:00:00.500Z");
@@ -36,7 +36,7 @@ class DrainStepTest {
 
   static Stream<Arguments> rows() {
     return Stream.of(
-        arguments("without pods to move the node is drained", given(), new DrainStep.Drained()),
+        arguments("a node with no pod to evict is drained", given(), new DrainStep.Drained()),
         arguments(
             "pods that stay do not count",
             given(
@@ -45,7 +45,7 @@ class DrainStepTest {
                 aPod("c").daemonSet().terminating()),
             new DrainStep.Drained()),
         arguments(
-            "the first pass stores its start, before the call",
+            "the first reconcile records the start time and evicts",
             given(aPod("web")),
             new DrainStep.Call(
                 Instant.parse("2026-03-04T10:00:00Z"),
@@ -54,7 +54,7 @@ class DrainStepTest {
                 List.of(),
                 List.of())),
         arguments(
-            "a start that cannot be read starts anew",
+            "an unreadable start time is replaced",
             given(aPod("web")).started("yesterday"),
             new DrainStep.Call(
                 Instant.parse("2026-03-04T10:00:00Z"),
@@ -63,7 +63,7 @@ class DrainStepTest {
                 List.of(),
                 List.of())),
         arguments(
-            "an evicted pod is waited for and not called again",
+            "a terminating pod is waited for and not evicted again",
             given(aPod("web").terminating()).started(),
             new DrainStep.Awaits(START, refs("web"))),
         arguments(
@@ -71,62 +71,62 @@ class DrainStepTest {
             given(aPod("web")).started().deleting(),
             new DrainStep.Call(START, List.of(), refs("web"), List.of(), List.of())),
         arguments(
-            "a bare pod holds the node and nothing is called",
+            "without force, a pod with no controller blocks the drain and nothing is evicted",
             given(aPod("web"), aPod("bare").bare()).started().gentle(),
             new DrainStep.Held(START, List.of(BARE_BLOCKED))),
         arguments(
-            "after a refusal the node is left alone for 30 s",
+            "after a denied eviction the drain backs off for 30 seconds",
             given(aPod("other"), aPod("web")).started().refused("web", "nw", -28),
             new DrainStep.Pauses(START, List.of(WEB_BLOCKED), NOW.plusSeconds(2))),
         arguments(
-            "then there is one new attempt, and the blocker stays recorded until its answer",
+            "after 30 seconds the eviction is retried, and the blocker stays recorded meanwhile",
             given(aPod("web")).started().refused("web", "nw", -30),
             new DrainStep.Call(START, refs("web"), List.of(), List.of(), List.of(WEB_BLOCKED))),
         arguments(
-            "when the refused pod is gone the node is drained at once",
+            "the node is drained as soon as the blocking pod is gone",
             given().started().recorded(WEB_BLOCKED).refused("web", "nw", -5),
             new DrainStep.Drained()),
         arguments(
-            "or attempts at once, when others are left",
+            "the remaining pods are evicted as soon as the blocking pod is gone",
             given(aPod("late")).started().recorded(WEB_BLOCKED).refused("web", "nw", -5),
             new DrainStep.Call(START, refs("late"), List.of(), List.of(), List.of())),
         arguments(
-            "a refusal of another NodeWright does not keep this one from its attempt",
+            "another NodeWright's denied eviction does not delay this one's first attempt",
             given(aPod("web")).started().refused("web", "nw2", -5),
             new DrainStep.Call(START, refs("web"), List.of(), List.of(), List.of())),
         arguments(
-            "after a restart it is attempted at once",
+            "after an operator restart the eviction is retried immediately",
             given(aPod("web")).started().recorded(WEB_BLOCKED),
             new DrainStep.Call(START, refs("web"), List.of(), List.of(), List.of(WEB_BLOCKED))),
         arguments(
-            "a recorded blocker holds the pause that another NodeWright's refusal began",
+            "with a recorded blocker, another NodeWright's denied eviction also causes a back-off",
             given(aPod("other"), aPod("web"))
                 .started()
                 .recorded(WEB_BLOCKED)
                 .refused("other", "nw2", -5),
             new DrainStep.Pauses(START, List.of(WEB_BLOCKED), NOW.plusSeconds(25))),
         arguments(
-            "a blocker that terminates blocks no more",
+            "a terminating pod is no longer a blocker",
             given(aPod("web").terminating()).started().refused("web", "nw", -5),
             new DrainStep.Awaits(START, refs("web"))),
         arguments(
-            "at the timeout nothing is called",
+            "nothing is evicted after the timeout",
             given(aPod("web"), aPod("gone").terminating()).started().timeout(60),
             new DrainStep.TimedOut(START, refs("gone", "web"), List.of())),
         arguments(
-            "the timeout comes before the pause",
+            "the timeout takes precedence over the back-off",
             given(aPod("web")).started().timeout(60).refused("web", "nw", -5),
             new DrainStep.TimedOut(START, refs("web"), List.of(WEB_BLOCKED))),
         arguments(
-            "a bare pod is named at the timeout",
+            "a pod with no controller is reported as a blocker at the timeout",
             given(aPod("bare").bare()).started().gentle().timeout(60),
             new DrainStep.TimedOut(START, refs("bare"), List.of(BARE_BLOCKED))),
         arguments(
-            "once the blocker is gone the node is drained, timeout or not",
+            "a node without pods is drained even after the timeout",
             given().started().timeout(60),
             new DrainStep.Drained()),
         arguments(
-            "a timeout that is raised lets it go on",
+            "raising the timeout lets the drain continue",
             given(aPod("web")).started().timeout(90),
             new DrainStep.Call(START, refs("web"), List.of(), List.of(), List.of())),
         arguments(
@@ -184,7 +184,8 @@ class DrainStepTest {
     return new Given(Stream.of(pods).map(PodBuilder::build).toList());
   }
 
-  /// A drain that has not begun, with default settings, of NodeWright `nw`.
+  /// The inputs of a drain by the NodeWright `nw`. By default it has not started and uses the
+  /// default settings.
   static final class Given {
     private final List<PodView> pods;
     private final List<DrainBlocker> recorded = new ArrayList<>();

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A running pod of a Deployment on node `n1`, that a drain evicts; each thing that a test sets
-/// matters.
+/// Builds a pod. The default is a running pod of a Deployment on node `n1`, which a drain evicts.
 public final class PodBuilder {
 
   private final String name;

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What a drain does about a pod: contract 04 §6.1, first matching row wins.
+/// Whether a drain ignores, waits for, evicts, deletes or is blocked by a pod. Earlier rules take
+/// precedence.
 class PodClassTest {
 
   private static final DrainSettings NORMAL = DrainSettings.DEFAULTS;
@@ -56,7 +57,7 @@ class PodClassTest {
             GENTLE,
             IGNORED),
         arguments(
-            "the labels alone, in another namespace, exempt nobody",
+            "package labels do not exempt a pod in another namespace",
             aPod("a")
                 .in("x")
                 .label("nodewright.nvidia.com/name", "nw")
@@ -64,31 +65,31 @@ class PodClassTest {
             NORMAL,
             EVICTED),
         arguments("a DaemonSet pod stays", aPod("a").daemonSet(), NORMAL, IGNORED),
-        arguments("also while it terminates", aPod("a").daemonSet().terminating(), NORMAL, IGNORED),
+        arguments("a terminating DaemonSet pod is not waited for", aPod("a").daemonSet().terminating(), NORMAL, IGNORED),
         arguments(
-            "without ignoreDaemonSets a DaemonSet pod is classed by the later rows",
+            "without ignoreDaemonSets a DaemonSet pod is evicted",
             aPod("a").daemonSet(),
             settings(false, true, false, false),
             EVICTED),
         arguments(
-            "a terminating pod is waited for, whatever blocks it",
+            "a terminating pod is waited for even if it would otherwise block",
             aPod("a").terminating().bare().emptyDir(),
             STRICT,
             AWAITED),
         arguments(
-            "a bare pod blocks unless forced",
+            "a pod with no controller blocks the drain unless force is set",
             aPod("a").bare(),
             GENTLE,
             blocks("UnmanagedPod", "pod has no managing controller")),
-        arguments("a bare pod goes when forced", aPod("a").bare(), NORMAL, EVICTED),
+        arguments("a pod with no controller is evicted if force is set", aPod("a").bare(), NORMAL, EVICTED),
         arguments(
-            "a pod with an emptyDir blocks when its data are to be kept",
+            "a pod with an emptyDir blocks the drain unless deleteEmptyDirData is set",
             aPod("a").emptyDir(),
             KEEPS_DATA,
             blocks("EmptyDirData", "pod has an emptyDir volume")),
-        arguments("an emptyDir is no matter by default", aPod("a").emptyDir(), NORMAL, EVICTED),
+        arguments("a pod with an emptyDir is evicted by default", aPod("a").emptyDir(), NORMAL, EVICTED),
         arguments(
-            "with disableEviction a pod is deleted past its budget", aPod("a"), DELETES, DELETED),
+            "with disableEviction a pod is deleted instead of evicted", aPod("a"), DELETES, DELETED),
         arguments("any other pod is evicted", aPod("a"), NORMAL, EVICTED),
         arguments(
             "a pod in kube-system is evicted like any other",

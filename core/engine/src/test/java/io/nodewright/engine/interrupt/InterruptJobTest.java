@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What an interrupt Job's Pod and end mean: contract 03 §11.3, §11.4 and §13, 04 §11 and §12.
+/// When an interrupt Job exceeds its restart limit, and how its result updates the package records.
 class InterruptJobTest {
 
   private static final Instant NOW = Instant.parse("2026-03-04T10:00:00Z");
@@ -37,36 +37,36 @@ class InterruptJobTest {
       new ContainerState.Terminated(1, "Error", "unit foo.service not found", NOW);
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("verdicts")
+  @MethodSource("restartLimits")
   void verdict(String rule, JobFacts job, RestartVerdict expected) {
     assertEquals(expected, RestartVerdict.of(job));
   }
 
-  static Stream<Arguments> verdicts() {
+  static Stream<Arguments> restartLimits() {
     RestartVerdict goesOn = new RestartVerdict.GoesOn();
     return Stream.of(
-        arguments("two restarts of three", job(3, 2, BACK_OFF), goesOn),
-        arguments("a running container is never ended", job(3, 3, RUNNING), goesOn),
-        arguments("whatever its count", job(3, 5, RUNNING), goesOn),
+        arguments("the Job continues after two of three restarts", job(3, 2, BACK_OFF), goesOn),
+        arguments("a running container is not ended at the limit", job(3, 3, RUNNING), goesOn),
+        arguments("a running container is not ended above the limit", job(3, 5, RUNNING), goesOn),
         arguments(
-            "the fourth failed run ends it", job(3, 3, BACK_OFF), new RestartVerdict.Spent(3)),
-        arguments("also while it is ended", job(3, 3, ENDED), new RestartVerdict.Spent(3)),
+            "the fourth failed run ends the Job", job(3, 3, BACK_OFF), new RestartVerdict.Spent(3)),
+        arguments("a terminated container at the limit ends the Job", job(3, 3, ENDED), new RestartVerdict.Spent(3)),
         arguments(
-            "restarts that were no failures spend it too",
+            "a terminated container above the limit ends the Job",
             job(3, 4, ENDED),
             new RestartVerdict.Spent(4)),
         arguments(
-            "a reboot has no allowance and is bounded by its deadline alone",
+            "a reboot has no restart limit",
             job(-1, 99, BACK_OFF),
             goesOn),
         arguments(
-            "allowance 0: the first failed run", job(0, 0, ENDED), new RestartVerdict.Spent(0)),
+            "with a limit of 0 the first failed run ends the Job", job(0, 0, ENDED), new RestartVerdict.Spent(0)),
         arguments(
-            "a container that waits for its sandbox does not fail",
+            "a container that is still initializing has not failed",
             job(3, 3, new ContainerState.Waiting("PodInitializing", "")),
             goesOn),
         arguments(
-            "a Job that was ended is not judged again",
+            "a Job that was already ended is not ended again",
             with(job(3, 3, BACK_OFF), new JobPhase.Unfinished(), true),
             goesOn));
   }
@@ -96,70 +96,70 @@ class InterruptJobTest {
         with(withoutPods(job(3, 0, RUNNING)), new JobPhase.Failed("Other", "", NOW), false);
     return Stream.of(
         arguments(
-            "host and siblings complete, nothing is owed any more",
+            "a completed Job completes every covered package and clears interruptPending",
             complete,
-            "a interrupt/in_progress owed, b interrupt/skipped owed",
+            "a interrupt/in_progress pending, b interrupt/skipped pending",
             "a interrupt/complete, b interrupt/complete",
             false),
         arguments(
-            "a repeat changes nothing",
+            "recording the same result again changes nothing",
             complete,
             "a interrupt/complete, b interrupt/complete",
             "a interrupt/complete, b interrupt/complete",
             false),
         arguments(
-            "a host that moved on stays where it is, its siblings are promoted",
+            "a package that has moved to another stage is unchanged, and the skipped ones complete",
             complete,
-            "a apply/in_progress owed, b interrupt/skipped owed",
-            "a apply/in_progress owed, b interrupt/complete",
+            "a apply/in_progress pending, b interrupt/skipped pending",
+            "a apply/in_progress pending, b interrupt/complete",
             false),
         arguments(
-            "an absent entry is not created",
+            "a missing record is not created",
             complete,
-            "b config/complete owed",
-            "b config/complete owed",
+            "b config/complete pending",
+            "b config/complete pending",
             false),
         arguments(
-            "all that were covered have it behind them",
+            "an uninstall interrupt completes every covered package",
             of(complete, Stage.UNINSTALL_INTERRUPT),
             "a uninstall-interrupt/in_progress, b uninstall-interrupt/erroring",
             "a uninstall-interrupt/complete, b uninstall-interrupt/complete",
             false),
         arguments(
-            "a failing container shows on the host alone",
+            "a failing container makes only the package that owns the Job erroring",
             failing,
-            "a interrupt/in_progress owed, b interrupt/skipped owed",
-            "a interrupt/erroring owed, b interrupt/skipped owed",
+            "a interrupt/in_progress pending, b interrupt/skipped pending",
+            "a interrupt/erroring pending, b interrupt/skipped pending",
             false),
         arguments(
-            "its deadline needs no further evidence",
+            "an exceeded deadline is a permanent failure",
             deadline,
-            "a interrupt/in_progress owed, b interrupt/skipped owed",
-            "a interrupt/erroring owed, b interrupt/skipped owed",
+            "a interrupt/in_progress pending, b interrupt/skipped pending",
+            "a interrupt/erroring pending, b interrupt/skipped pending",
             true),
         arguments(
-            "nor do its spent restarts; siblings stay skipped",
+            "an exceeded restart limit is a permanent failure, and the other packages stay skipped",
             spent,
-            "a interrupt/erroring owed, b interrupt/skipped owed",
-            "a interrupt/erroring owed, b interrupt/skipped owed",
+            "a interrupt/erroring pending, b interrupt/skipped pending",
+            "a interrupt/erroring pending, b interrupt/skipped pending",
             true),
         arguments(
-            "any other end without a failure seen is no verdict",
+            "a Job that fails for another reason, with no failed container, changes nothing",
             lost,
-            "a interrupt/in_progress owed",
-            "a interrupt/in_progress owed",
+            "a interrupt/in_progress pending",
+            "a interrupt/in_progress pending",
             false),
         arguments(
-            "a Job about to fail for less than two minutes is none yet",
+            "a Job that has been failing for less than two minutes has not failed yet",
             with(job(3, 0, RUNNING), new JobPhase.Failing(NOW.minusSeconds(119)), false),
-            "a interrupt/in_progress owed",
-            "a interrupt/in_progress owed",
+            "a interrupt/in_progress pending",
+            "a interrupt/in_progress pending",
             false),
         arguments(
-            "for two minutes it counts as failed: its node never comes back",
+            "a Job that has been failing for two minutes counts as failed",
             with(job(3, 0, RUNNING), new JobPhase.Failing(NOW.minusSeconds(120)), false),
-            "a interrupt/in_progress owed",
-            "a interrupt/erroring owed",
+            "a interrupt/in_progress pending",
+            "a interrupt/erroring pending",
             true));
   }
 
@@ -202,7 +202,8 @@ class InterruptJobTest {
     return job.toBuilder().phase(phase).restartLimitExceeded(limitExceeded).build();
   }
 
-  /// `a interrupt/in_progress owed, b …`
+  /// Parses records such as `a interrupt/in_progress pending, b config/complete`. A third word sets
+  /// `interruptPending`.
   private static SortedMap<PackageRef, PackageRecord> entries(String text) {
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>();
     for (String item : text.split(", ", -1)) {
@@ -230,7 +231,7 @@ class InterruptJobTest {
                         + record.stage().word()
                         + "/"
                         + record.state().word()
-                        + (record.interruptPending() ? " owed" : ""))
+                        + (record.interruptPending() ? " pending" : ""))
             .toList());
   }
 }

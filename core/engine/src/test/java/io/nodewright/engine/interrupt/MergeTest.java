@@ -24,68 +24,68 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What is owed and what becomes of several: contract 04 §2 and §9, 02 §5.3.
+/// Which interrupt a package needs, and how the interrupts of several packages are merged.
 class MergeTest {
 
   private static final Interrupt NONE = new Interrupt.None();
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("owing")
+  @MethodSource("requiredInterrupts")
   void owed(
       String rule, PackageSpec spec, PackageRecord record, List<String> changed, Interrupt owed) {
     assertEquals(owed, OwedInterrupt.of(spec, record, changed));
   }
 
-  static Stream<Arguments> owing() {
+  static Stream<Arguments> requiredInterrupts() {
     PackageSpec reboot = with(aPackage("p", "1.0.0").interrupt(Interrupt.Type.REBOOT).build());
     PackageSpec service = with(aPackage("p", "1.0.0").build(), "a*", service("x"));
     PackageSpec both =
         with(aPackage("p", "1.0.0").interrupt(Interrupt.Type.REBOOT).build(), "a*", service("x"));
     return Stream.of(
         arguments(
-            "a first install owes the package's own",
+            "a first install needs the package's own interrupt",
             reboot,
             at(reboot, Stage.APPLY, true),
             List.of(),
             of(Interrupt.Type.REBOOT)),
         arguments(
-            "pending and a changed key: merged, the higher rank wins",
+            "a pending interrupt is merged with that of a changed key, and the stronger one wins",
             both,
             at(both, Stage.CONFIG, true),
             List.of("a.conf"),
             of(Interrupt.Type.REBOOT)),
         arguments(
-            "cleared and a changed key: the key's alone",
+            "with no pending interrupt, only the changed key's interrupt is needed",
             both,
             at(both, Stage.CONFIG, false),
             List.of("a.conf"),
             service("x")),
         arguments(
-            "cleared and no key that matches: nothing",
+            "a changed key that matches no pattern needs no interrupt",
             both,
             at(both, Stage.CONFIG, false),
             List.of("b.conf"),
             NONE),
         arguments(
-            "no own interrupt, a key that a glob matches",
+            "a changed key that matches a glob needs that glob's interrupt",
             service,
             at(service, Stage.CONFIG, false),
             List.of("a.properties"),
             service("x")),
         arguments(
-            "no own interrupt, no key: nothing",
+            "a package with no interrupt and no changed key needs none",
             service,
             at(service, Stage.CONFIG, false),
             List.of(),
             NONE),
         arguments(
-            "an uninstall owes its own, without a look at the flag",
+            "an uninstall needs the package's interrupt regardless of interruptPending",
             reboot,
             at(reboot, Stage.UNINSTALL, false),
             List.of(),
             of(Interrupt.Type.REBOOT)),
         arguments(
-            "an entry without the flag is done with it",
+            "a record without interruptPending needs no interrupt",
             reboot,
             at(reboot, Stage.CONFIG, false),
             List.of(),
@@ -101,7 +101,7 @@ class MergeTest {
   static Stream<Arguments> groups() {
     return Stream.of(
         arguments(
-            "services are united; the first by name hosts",
+            "service lists are merged, and the first package by name owns the Job",
             List.of(ready("zeb", service("cron")), ready("dax", service("containerd", "foobar"))),
             group("dax", service("containerd", "cron", "foobar"), "dax", "zeb")),
         arguments(
@@ -109,23 +109,23 @@ class MergeTest {
             List.of(ready("dexter", of(Interrupt.Type.REBOOT)), ready("alan", service("rsyslog"))),
             group("dexter", of(Interrupt.Type.REBOOT), "alan", "dexter")),
         arguments(
-            "restartAllServices is above service and noop",
+            "restartAllServices takes precedence over service and noop",
             List.of(
                 ready("a", of(Interrupt.Type.NOOP)),
                 ready("b", of(Interrupt.Type.RESTART_ALL_SERVICES)),
                 ready("c", service("x"))),
             group("b", of(Interrupt.Type.RESTART_ALL_SERVICES), "a", "b", "c")),
         arguments(
-            "one that is not as far holds the others",
+            "a package that is not ready holds back the others",
             List.of(
                 ready("a", of(Interrupt.Type.REBOOT)), member("b", service("x"), Standing.BUSY)),
             new InterruptGroup.Waits(List.of(ref("a")), List.of(ref("b")))),
         arguments(
-            "nobody is ready",
+            "nothing runs if no package is ready",
             List.of(member("b", service("x"), Standing.BUSY)),
             new InterruptGroup.Nobody()),
         arguments(
-            "those that have begun go by themselves",
+            "packages whose interrupt has already started run without the others",
             List.of(
                 ready("late", of(Interrupt.Type.REBOOT)),
                 member("a", service("x"), Standing.BEGUN),

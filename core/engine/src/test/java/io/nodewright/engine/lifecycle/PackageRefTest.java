@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.nodewright.engine.Seeded;
 import org.junit.jupiter.api.Test;
 
-/// How packages are ordered: contract 02 §2.1.
+/// Packages sort in the same order as their `name|version` keys.
 class PackageRefTest {
 
   @Test
