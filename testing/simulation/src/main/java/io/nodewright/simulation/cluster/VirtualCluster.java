@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A cluster in virtual time: API server, controllers, machines. It moves when the event queue
-/// does.
+/// A simulated cluster: API server, controllers and machines. It advances only when the event queue
+/// runs.
 public final class VirtualCluster {
 
   private final EventQueue queue;
@@ -35,14 +35,10 @@ public final class VirtualCluster {
   private final FaultCounts counts;
   private final ApiServer server;
   private final NodeLeases leases;
-  private final JobController jobController;
-  private final PodCollection podCollection;
   private final PodBudgets podBudgets;
   private final SortedMap<String, Machine> machines = new TreeMap<>();
 
-  /// One without machines, its controllers running.
-  ///
-  /// @param counts which faults fired is counted there
+  /// Creates a cluster with running controllers and no machines.
   public VirtualCluster(
       EventQueue queue, FaultPlan faults, FaultCounts counts, Admission admission) {
     this.queue = queue;
@@ -50,8 +46,8 @@ public final class VirtualCluster {
     this.counts = counts;
     this.server = new ApiServer(queue, admission);
     this.leases = new NodeLeases(queue);
-    this.jobController = new JobController(queue, server, faults, counts);
-    this.podCollection = new PodCollection(queue, server);
+    JobController.start(queue, server, faults, counts);
+    PodCollection.start(queue, server);
     this.podBudgets = new PodBudgets(queue, server);
     GarbageCollector.start(queue, server);
     TimeToLive.start(queue, server);
@@ -59,27 +55,15 @@ public final class VirtualCluster {
     TaintEviction.start(queue, server);
   }
 
-  /// Its API server.
   public ApiServer server() {
     return server;
   }
 
-  /// Its Job controller.
-  public JobController jobController() {
-    return jobController;
-  }
-
-  /// Its collection of Pods.
-  public PodCollection podCollection() {
-    return podCollection;
-  }
-
-  /// Its PodDisruptionBudgets.
   public PodBudgets podBudgets() {
     return podBudgets;
   }
 
-  /// The machines that are there, with or without power, by name.
+  /// All machines by name, including those that are powered off.
   public SortedMap<String, Machine> machines() {
     return Collections.unmodifiableSortedMap(machines);
   }
@@ -89,9 +73,7 @@ public final class VirtualCluster {
     return addMachine(name, labels, List.of());
   }
 
-  /// Adds a machine and boots it.
-  ///
-  /// @param taints that its kubelet registers it with
+  /// Adds and boots a machine whose kubelet registers its Node with the given taints.
   public Machine addMachine(String name, Map<String, String> labels, List<Taint> taints) {
     return addMachine(
         new NodeBuilder()
@@ -103,9 +85,7 @@ public final class VirtualCluster {
             .build());
   }
 
-  /// Adds a machine and boots it.
-  ///
-  /// @param template name, labels, annotations and taints that its kubelet registers it with
+  /// Adds and boots a machine whose kubelet registers the given Node.
   public Machine addMachine(Node template) {
     Machine machine = new Machine(template, server, queue, faults, counts, leases);
     machines.put(machine.name(), machine);
@@ -113,9 +93,9 @@ public final class VirtualCluster {
     return machine;
   }
 
-  /// Takes a machine away for good: no power any more, and its Node deleted.
+  /// Powers a machine off permanently and deletes its Node.
   ///
-  /// @param who deletes the Node
+  /// @param who the client name under which the Node is deleted
   public void removeMachine(String name, String who) {
     Machine machine = machines.remove(name);
     if (machine != null) {

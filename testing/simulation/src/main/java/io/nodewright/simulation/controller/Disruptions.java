@@ -14,19 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Deletions of Pods for reasons that are not their own: the condition `DisruptionTarget` first,
-/// then the deletion.
+/// Disrupts Pods as Kubernetes does: sets the `DisruptionTarget` condition, then deletes the Pod.
 public final class Disruptions {
 
   private static final String TYPE = "DisruptionTarget";
 
   private Disruptions() {}
 
-  /// Evicts a Pod through the eviction API, as a drain does. There are no budgets here that would
-  /// refuse it.
+  /// Evicts a Pod as the eviction API does, but without checking PodDisruptionBudgets.
   ///
-  /// @param client who evicts
-  /// @return false when there is no such Pod
+  /// @return false if the Pod does not exist
   public static boolean evict(ApiClient client, String pod, Instant now) {
     Optional<Pod> stored = client.get(Kind.POD, pod);
     stored.ifPresent(
@@ -36,10 +33,10 @@ public final class Disruptions {
     return stored.isPresent();
   }
 
-  /// Marks and deletes a Pod.
+  /// Sets `DisruptionTarget` on a Pod and deletes it.
   ///
-  /// @param fails whether it is also made Failed, as nobody else will
-  /// @param grace seconds; negative for its own
+  /// @param fails also set the phase to Failed, for a Pod that has no kubelet to do so
+  /// @param grace in seconds; negative to use the Pod's own grace period
   static void disrupt(
       ApiClient client,
       Pod pod,

@@ -3,11 +3,11 @@ package io.nodewright.simulation.controller;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The pause before the next Pod of a Job: none at first, then 10, 20, 40 … seconds, at most ten
-/// minutes, counted from the last failure. Kept in the Job controller's memory alone.
+/// The delay before a Job's next Pod: zero at first, then 10, 20, 40 … seconds after the last
+/// failure, up to ten minutes. It exists only in the Job controller's memory.
 ///
-/// @param failures Pods that failed, those that a policy has ignored too
-/// @param last when the last of them ended
+/// @param failures failed Pods, including those that the pod failure policy ignores
+/// @param last when the most recent one finished
 record FailureBackOff(int failures, Instant last) {
 
   static final FailureBackOff NONE = new FailureBackOff(0, Instant.EPOCH);
@@ -19,7 +19,7 @@ record FailureBackOff(int failures, Instant last) {
     return new FailureBackOff(failures + 1, at.isAfter(last) ? at : last);
   }
 
-  /// How long is left; zero when a Pod may be created.
+  /// The remaining delay; zero if a Pod may be created now.
   Duration left(Instant now) {
     if (failures == 0) {
       return Duration.ZERO;

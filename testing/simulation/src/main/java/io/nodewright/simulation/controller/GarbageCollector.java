@@ -21,8 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Deletes what is owned by something that is gone; what is owned by something that waits for that
-/// (foreground deletion), before it; and lets go what is to be orphaned.
+/// Kubernetes' garbage collector: background, foreground and orphaning deletion of dependents.
 public final class GarbageCollector {
 
   private static final String FOREGROUND = "foregroundDeletion";
@@ -43,7 +42,6 @@ public final class GarbageCollector {
     this.client = server.as("generic-garbage-collector");
   }
 
-  /// Starts one.
   public static void start(EventQueue queue, ApiServer server) {
     GarbageCollector it = new GarbageCollector(queue, server);
     OWNABLE.forEach(it::watchOwned);
@@ -122,7 +120,7 @@ public final class GarbageCollector {
     queue.after(SOON, "garbage collection", () -> collect(item));
   }
 
-  /// Deletes an object that no owner holds any more.
+  /// Deletes the object unless one of its owners still exists and is not in foreground deletion.
   private void collect(Item item) {
     Optional<? extends HasMetadata> stored = server.get(item.kind, item.name);
     if (stored.isEmpty() || Metadata.deleting(stored.get())) {
@@ -140,7 +138,7 @@ public final class GarbageCollector {
               && Metadata.deleting(owner.get())
               && Metadata.finalizers(owner.get()).contains(FOREGROUND);
       if (owner.isPresent() && !waits) {
-        return; // somebody needs it
+        return; // still has a live owner
       }
       waited |= waits;
     }
@@ -226,7 +224,7 @@ public final class GarbageCollector {
 
   private static List<OwnerReference> owners(
       @org.jspecify.annotations.Nullable HasMetadata object) {
-    // Owners of workloads are no objects here: they are always there.
+    // ReplicaSets and DaemonSets are not stored here, and are never deleted.
     return object == null
         ? List.of()
         : NullDefaults.list(object.getMetadata().getOwnerReferences()).stream()

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Conditions of a Job's status.
 final class JobConditions {
 
   static final String COMPLETE = "Complete";
@@ -21,7 +20,7 @@ final class JobConditions {
 
   private JobConditions() {}
 
-  /// Whether the Job is over: Complete or Failed.
+  /// Whether the Job is Complete or Failed.
   static boolean finished(Job job) {
     JobStatus status = job.getStatus();
     return status != null && (holds(status, COMPLETE) || holds(status, FAILED));
@@ -37,7 +36,7 @@ final class JobConditions {
         .findFirst();
   }
 
-  /// When the Job was over; empty while it is not.
+  /// When the Job became Complete or Failed; empty if it is unfinished.
   static Optional<Instant> finishedAt(Job job) {
     JobStatus status = job.getStatus();
     return finished(job)
@@ -58,9 +57,9 @@ final class JobConditions {
     return condition;
   }
 
-  /// Sets a condition, if that changes it. One that was never there is not made false.
+  /// Sets a condition's status. An absent condition is not added as False.
   ///
-  /// @return whether it changed
+  /// @return whether the status changed
   static boolean ensure(
       JobStatus status, String type, boolean holds, String reason, String message, Instant now) {
     Optional<JobCondition> before = find(status, type);

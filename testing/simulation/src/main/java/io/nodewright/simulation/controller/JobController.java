@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The Job controller: looks at a Job at once when its spec changes, and a second after anything
-/// else about it or its Pods does. What one look does is in [JobSync].
+/// Kubernetes' Job controller. It syncs a Job immediately when its spec changes, and one second
+/// after any other change to the Job or its Pods. [JobSync] performs one sync.
 public final class JobController {
 
   static final String NAME = "job-controller";
@@ -45,22 +45,19 @@ public final class JobController {
   private final Map<String, FailureBackOff> backOffs = new HashMap<>();
   private final Map<String, SortedMap<String, Pod>> podsByJobUid = new HashMap<>();
 
-  /// Starts it.
-  public JobController(EventQueue queue, ApiServer server, FaultPlan faults, FaultCounts counts) {
+  private JobController(EventQueue queue, ApiServer server, FaultPlan faults, FaultCounts counts) {
     this.queue = queue;
     this.server = server;
     this.client = server.as(NAME);
     this.faults = faults;
     this.counts = counts;
-    server.subscribe(Kind.JOB, this::jobChanged);
-    server.subscribe(Kind.POD, this::podChanged);
   }
 
-  /// It dies and another takes over: back-offs and retries, which it had in memory, are gone.
-  public void restart() {
-    backOffs.clear();
-    retries.clear();
-    server.list(Kind.JOB).forEach(job -> look(job.getMetadata().getName(), AT_ONCE));
+  public static void start(
+      EventQueue queue, ApiServer server, FaultPlan faults, FaultCounts counts) {
+    JobController it = new JobController(queue, server, faults, counts);
+    server.subscribe(Kind.JOB, it::jobChanged);
+    server.subscribe(Kind.POD, it::podChanged);
   }
 
   private void jobChanged(Change<Job> change) {
@@ -113,7 +110,7 @@ public final class JobController {
     }
   }
 
-  /// A Pod whose Job is over or gone is not tracked any more.
+  /// Removes the tracking finalizer from a Pod whose Job is finished or deleted.
   private void releaseLater(Pod pod) {
     if (Metadata.finalizers(pod).contains(TRACKING)) {
       queue.after(AT_ONCE, "release a pod", () -> release(pod));
@@ -135,7 +132,7 @@ public final class JobController {
     }
   }
 
-  /// Puts a look down, unless an earlier one is.
+  /// Schedules a sync of the Job, unless an earlier one is already pending.
   void look(String job, Duration wait) {
     Instant due = queue.now().plus(wait);
     EventQueue.Entry known = pendingSyncs.get(job);
@@ -168,7 +165,7 @@ public final class JobController {
     return new JobPodWrites(client, faults, counts);
   }
 
-  /// The Pods that a Job controls, by name.
+  /// The Pods that the Job controls, sorted by name.
   List<Pod> podsOf(Job job) {
     return new ArrayList<>(
         podsByJobUid

@@ -12,7 +12,7 @@ import io.nodewright.simulation.server.Metadata;
 import io.nodewright.simulation.server.Part;
 import java.util.Optional;
 
-/// What the Job controller does to Pods in one look.
+/// The Job controller's Pod writes during one sync.
 final class JobPodWrites {
 
   private final ApiClient client;
@@ -30,14 +30,12 @@ final class JobPodWrites {
     return client;
   }
 
-  /// Whether the API server took everything so far.
+  /// Whether every write so far succeeded.
   boolean allDone() {
     return allDone;
   }
 
-  /// Creates Pods.
-  ///
-  /// @return how many were taken
+  /// Creates Pods for the Job, and returns their number, or 0 if creation was rejected.
   int create(Job job, int count) {
     String name = job.getMetadata().getName();
     try {
@@ -56,20 +54,20 @@ final class JobPodWrites {
     }
   }
 
-  /// Deletes a Pod that goes by the Job's own wish: it is let go first, and so does not count.
+  /// Deletes a surplus Pod. Its tracking finalizer is removed first, so it does not count as
+  /// failed.
   void release(Pod pod) {
     untrack(pod);
     delete(pod);
   }
 
-  /// Deletes a Pod.
   void delete(Pod pod) {
     if (stored(pod).isPresent()) {
       client.delete(Kind.POD, pod.getMetadata().getName(), Deletion.of(pod.getMetadata().getUid()));
     }
   }
 
-  /// Takes the tracking finalizer from a Pod, if that is still there and has it.
+  /// Removes the tracking finalizer, if the Pod still exists and has it.
   void untrack(Pod pod) {
     if (stored(pod).filter(JobTally::tracked).isPresent()) {
       client.edit(

@@ -9,10 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Pods as a Job has them made.
+/// Builds Pods from a Job's template.
 final class JobPods {
 
-  /// What is left of a generated name for the part that is not random.
+  /// The API server's limit for `generateName`: 63 characters minus the random suffix.
   private static final int LONGEST_PREFIX = 58;
 
   private JobPods() {}

@@ -6,12 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Statuses of Jobs.
 final class JobStatuses {
 
   private JobStatuses() {}
 
-  /// A copy that shares its values, which are replaced and never changed.
+  /// A shallow copy. Callers may replace its fields but must not mutate their values.
   static JobStatus copy(@Nullable JobStatus from) {
     if (from == null) {
       return new JobStatus();

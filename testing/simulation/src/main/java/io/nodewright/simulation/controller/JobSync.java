@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// One look at an unfinished Job: counts its Pods, ends or completes it, creates or deletes Pods,
-/// and keeps the status.
+/// One sync of an unfinished Job: counts its Pods, fails or completes it, creates or deletes Pods,
+/// and updates its status.
 final class JobSync {
 
   private final JobController controller;
@@ -43,9 +43,7 @@ final class JobSync {
     this.backOff = tally.with(controller.backOff(job));
   }
 
-  /// Does it.
-  ///
-  /// @return false when it is to be tried again, with a growing pause
+  /// Runs the sync, and returns false if it must be retried with back-off.
   boolean run() {
     if (status.getStartTime() == null && !suspended()) {
       status.setStartTime(Times.text(now));
@@ -72,8 +70,6 @@ final class JobSync {
     track(end, numbers.terminating());
     return writes.allDone();
   }
-
-  // --- what is to become of it
 
   private Optional<JobCondition> reasonToEnd() {
     Optional<JobCondition> target = JobConditions.find(status, JobConditions.FAILURE_TARGET);
@@ -111,8 +107,6 @@ final class JobSync {
                 "Reached expected number of succeeded pods",
                 now));
   }
-
-  // --- Pods
 
   private PodNumbers manage(List<Pod> active, PodNumbers numbers) {
     int wanted =
@@ -154,8 +148,6 @@ final class JobSync {
     return resumed;
   }
 
-  // --- status
-
   private void track(Optional<JobCondition> end, int terminating) {
     flush |= tally.countReleased(pods);
     List<Pod> over = new ArrayList<>();
@@ -190,7 +182,8 @@ final class JobSync {
         || PodOutcomes.failed(pod, job);
   }
 
-  /// Says first what is going to be, and gives what will be said when all Pods are gone.
+  /// Adds the interim condition (`FailureTarget` or `SuccessCriteriaMet`), and returns the terminal
+  /// condition to add once all Pods have terminated.
   private JobCondition interim(JobCondition end) {
     return switch (end.getType()) {
       case JobConditions.FAILURE_TARGET -> {

@@ -8,8 +8,8 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.Metadata;
 import java.util.List;
 
-/// How many Pods of a Job have ended how. An ended Pod is counted in three steps, so that none is
-/// lost or counted twice: it is noted in the status, let go by its finalizer, and then counted.
+/// Counts a Job's finished Pods. So that none is lost or counted twice, a Pod is first added to
+/// `uncountedTerminatedPods`, then loses its tracking finalizer, and only then is counted.
 final class JobTally {
 
   private final Job job;
@@ -18,8 +18,7 @@ final class JobTally {
   private final List<String> notedSucceeded;
   private final List<String> notedFailed;
 
-  /// @param status of the Job, to be changed
-  /// @param pods of the Job
+  /// @param status the Job's status, which this object modifies
   JobTally(Job job, JobStatus status, List<Pod> pods) {
     this.job = job;
     this.status = status;
@@ -28,13 +27,14 @@ final class JobTally {
     this.notedFailed = JobStatuses.uncountedFailed(status);
   }
 
-  /// Pods that succeeded, counted, noted or new.
+  /// All succeeded Pods, whether or not the status counts them yet.
   int succeeded() {
     int news = (int) pods.stream().filter(this::isNew).filter(PodOutcomes::succeeded).count();
     return NullDefaults.number(status.getSucceeded(), 0) + news + notedSucceeded.size();
   }
 
-  /// Pods that failed and are not ignored, counted, noted or new.
+  /// All failed Pods that the pod failure policy does not ignore, whether or not the status counts
+  /// them yet.
   int failed() {
     int news =
         (int)
@@ -46,7 +46,7 @@ final class JobTally {
     return NullDefaults.number(status.getFailed(), 0) + news + notedFailed.size();
   }
 
-  /// The back-off with new failures, also those that are ignored.
+  /// Adds newly failed Pods to the back-off, including those that the pod failure policy ignores.
   FailureBackOff with(FailureBackOff before) {
     FailureBackOff backOff = before;
     for (Pod pod : pods) {
@@ -57,7 +57,7 @@ final class JobTally {
     return backOff;
   }
 
-  /// Restarts in place of Pods that go on count against the limit, from the first on.
+  /// With `restartPolicy: OnFailure`, container restarts count against `backoffLimit`.
   boolean restartsPastLimit() {
     if (!"OnFailure".equals(job.getSpec().getTemplate().getSpec().getRestartPolicy())) {
       return false;
@@ -71,10 +71,10 @@ final class JobTally {
     return limit == 0 ? restarts > 0 : restarts >= limit;
   }
 
-  /// Notes a Pod that is over.
+  /// Adds a finished Pod to `uncountedTerminatedPods`.
   ///
-  /// @param jobFails whether the Job fails, and with it every Pod that has not ended
-  /// @return whether the notes changed
+  /// @param jobFails whether the Job is failing, in which case unfinished Pods count as failed
+  /// @return whether the Pod was added
   boolean note(Pod pod, boolean jobFails) {
     String uid = pod.getMetadata().getUid();
     if (PodOutcomes.succeeded(pod) && !notedFailed.contains(uid)) {
@@ -87,10 +87,10 @@ final class JobTally {
         && notedFailed.add(uid);
   }
 
-  /// Counts noted Pods that are let go.
+  /// Moves Pods that have lost their finalizer from `uncountedTerminatedPods` to the counters.
   ///
-  /// @param now the Job's Pods as they are now
-  /// @return whether any was counted
+  /// @param now the Job's current Pods
+  /// @return whether any Pod was counted
   boolean countReleased(List<Pod> now) {
     List<String> held =
         now.stream().filter(JobTally::tracked).map(pod -> pod.getMetadata().getUid()).toList();
@@ -105,12 +105,11 @@ final class JobTally {
     return succeeded + failed > 0;
   }
 
-  /// Whether no Pod is noted and not counted yet.
+  /// Whether `uncountedTerminatedPods` is empty.
   boolean settled() {
     return notedSucceeded.isEmpty() && notedFailed.isEmpty();
   }
 
-  /// The notes as they are stored.
   UncountedTerminatedPods notes() {
     UncountedTerminatedPods notes = new UncountedTerminatedPods();
     notes.setSucceeded(List.copyOf(notedSucceeded));
@@ -118,7 +117,7 @@ final class JobTally {
     return notes;
   }
 
-  /// Whether the Pod has not been let go.
+  /// Whether the Pod still has the tracking finalizer.
   static boolean tracked(Pod pod) {
     return Metadata.finalizers(pod).contains(JobController.TRACKING);
   }

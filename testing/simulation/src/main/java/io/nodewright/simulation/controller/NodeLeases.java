@@ -9,35 +9,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Which kubelets renew the leases of their nodes. The renewals themselves, one per node each ten
-/// seconds and of no interest to anybody, are not made: only their end and their return is.
+/// Tracks which kubelets are renewing their node leases. Individual renewals are not simulated,
+/// only the times at which they stop and resume.
 public final class NodeLeases {
 
-  /// How long a node may say nothing before it counts as lost.
+  /// How long a lease may go without renewal before the node is considered unreachable.
   static final Duration GRACE = Duration.ofSeconds(50);
 
   private final EventQueue queue;
   private final Map<String, Instant> silentSince = new HashMap<>();
   private final List<Consumer<String>> listeners = new ArrayList<>();
 
-  /// Leases of which none is renewed yet.
   public NodeLeases(EventQueue queue) {
     this.queue = queue;
   }
 
-  /// The kubelet of that node renews from now on.
+  /// Records that the node's kubelet is renewing its lease from now on.
   public void renewed(String node) {
     silentSince.remove(node);
     tell(node);
   }
 
-  /// The kubelet of that node has stopped to renew.
+  /// Records that the node's kubelet has stopped renewing its lease.
   public void stopped(String node) {
     silentSince.putIfAbsent(node, queue.now());
     queue.after(GRACE, "node lease", () -> tell(node));
   }
 
-  /// Whether the node has said nothing for longer than it may.
+  /// Whether the node's lease has not been renewed for at least [#GRACE].
   boolean lost(String node) {
     Instant since = silentSince.get(node);
     return since != null && !since.plus(GRACE).isAfter(queue.now());

@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Marks a node whose kubelet says nothing: condition `Ready` Unknown, and the taints
-/// `node.kubernetes.io/unreachable`; takes them back when it speaks again.
+/// The node lifecycle controller. When a node's lease expires, it sets `Ready` to Unknown and adds
+/// the `node.kubernetes.io/unreachable` taints. It removes the taints once the node is Ready again.
 public final class NodeLifecycle {
 
   private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
@@ -37,7 +37,6 @@ public final class NodeLifecycle {
     this.leases = leases;
   }
 
-  /// Starts one.
   public static void start(EventQueue queue, ApiServer server, NodeLeases leases) {
     NodeLifecycle it = new NodeLifecycle(queue, server, leases);
     leases.listen(it::lookSoon);
@@ -45,7 +44,7 @@ public final class NodeLifecycle {
   }
 
   private void changed(Change<Node> change) {
-    // A kubelet that is back writes Ready itself; a Node that is new has no lease yet.
+    // A kubelet that comes back sets Ready itself, so only the taints need removing.
     if (change.type() != Change.Type.DELETED && tainted(change.object())) {
       lookSoon(change.name());
     }

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// PodDisruptionBudgets: how many disruptions each allows, counted by a controller that sees Pods
-/// late, and spent by evictions at once.
+/// The disruption controller and the eviction API. The controller recomputes each
+/// PodDisruptionBudget with a delay, while an eviction uses up an allowed disruption immediately.
 public final class PodBudgets implements Evictor {
 
   /// The label that a budget selects its Pods by.
@@ -31,7 +31,6 @@ public final class PodBudgets implements Evictor {
   private final ApiServer server;
   private final SortedMap<String, Budget> budgets = new TreeMap<>();
 
-  /// Starts the controller, without a budget.
   public PodBudgets(EventQueue queue, ApiServer server) {
     this.queue = queue;
     this.server = server;
@@ -44,7 +43,7 @@ public final class PodBudgets implements Evictor {
     private int healthy;
     private boolean counting;
 
-    /// Evicted, and not seen to go yet.
+    /// UIDs of evicted Pods that the controller has not yet seen terminating.
     private final Set<String> disrupted = new HashSet<>();
 
     private Budget(int needed) {
@@ -52,21 +51,15 @@ public final class PodBudgets implements Evictor {
     }
   }
 
-  /// Puts a budget over the Pods of an app.
+  /// Creates a budget for the Pods of an app.
   ///
-  /// @param needed how many must stay healthy
+  /// @param needed the budget's `minAvailable`
   public void put(String app, int needed) {
     budgets.put(app, new Budget(needed));
   }
 
-  /// How many healthy Pods of an app there must be; 0 without a budget.
-  public int needed(String app) {
-    Budget budget = budgets.get(app);
-    return budget == null ? 0 : budget.needed;
-  }
-
-  /// People take the budgets away: where the only node left is to be drained, its Pods have nowhere
-  /// to go and a budget would hold the drain for ever.
+  /// Deletes all budgets, as a user would. If the last schedulable node is drained, its Pods cannot
+  /// be rescheduled and a budget would block the drain forever.
   public void calm() {
     budgets.clear();
   }
@@ -135,7 +128,7 @@ public final class PodBudgets implements Evictor {
     budget.allowed = Math.max(0, healthy - budget.needed);
   }
 
-  /// Whether a Pod counts as healthy.
+  /// Whether the Pod is Running and Ready.
   public static boolean ready(Pod pod) {
     return ran(pod)
         && NullDefaults.list(pod.getStatus().getConditions()).stream()

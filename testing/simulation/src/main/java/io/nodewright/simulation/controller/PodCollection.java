@@ -5,18 +5,14 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
-import io.nodewright.simulation.server.Deletion;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.List;
 
-/// Collects Pods that nobody else will: those of a node that is gone, a minute after that, and the
-/// oldest ended ones when there are too many.
+/// The Pod garbage collector: force-deletes the Pods of a deleted node after 40 to 60 seconds.
 public final class PodCollection {
 
-  /// It looks every 20 seconds, and again 40 seconds after it missed a node.
+  /// The collector runs every 20 seconds, and acts 40 seconds after it finds a node missing.
   private static final Duration PERIOD = Duration.ofSeconds(20);
 
   private static final Duration QUARANTINE = Duration.ofSeconds(40);
@@ -25,30 +21,16 @@ public final class PodCollection {
   private final ApiServer server;
   private final ApiClient client;
 
-  /// Starts it.
-  public PodCollection(EventQueue queue, ApiServer server) {
+  private PodCollection(EventQueue queue, ApiServer server) {
     this.queue = queue;
     this.server = server;
     this.client = server.as("pod-garbage-collector");
-    server.subscribe(Kind.NODE, this::nodeChanged);
-    server.subscribe(Kind.POD, this::podChanged);
   }
 
-  /// Deletes the oldest ended Pods until `keep` are left.
-  public void collectEnded(int keep) {
-    List<Pod> ended =
-        server.list(Kind.POD).stream()
-            .filter(PodOutcomes::terminal)
-            .sorted(
-                Comparator.comparing((Pod each) -> each.getMetadata().getCreationTimestamp())
-                    .thenComparing(each -> each.getMetadata().getName()))
-            .toList();
-    for (Pod pod : ended.subList(0, Math.max(0, ended.size() - keep))) {
-      client.delete(
-          Kind.POD,
-          pod.getMetadata().getName(),
-          Deletion.of(pod.getMetadata().getUid()).withGrace(0));
-    }
+  public static void start(EventQueue queue, ApiServer server) {
+    PodCollection it = new PodCollection(queue, server);
+    server.subscribe(Kind.NODE, it::nodeChanged);
+    server.subscribe(Kind.POD, it::podChanged);
   }
 
   private void nodeChanged(Change<Node> change) {

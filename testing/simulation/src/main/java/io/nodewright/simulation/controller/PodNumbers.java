@@ -5,14 +5,14 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.nodewright.api.value.NullDefaults;
 import java.util.List;
 
-/// How many Pods of a Job are doing what.
+/// The Pod counts in a Job's status.
 ///
-/// @param active neither ended nor being deleted
-/// @param ready of the active ones
-/// @param terminating being deleted, and not ended
+/// @param active neither finished nor being deleted
+/// @param ready active and Ready
+/// @param terminating being deleted, but not finished
 record PodNumbers(int active, int ready, int terminating) {
 
-  /// After these active Pods were asked to go.
+  /// The counts after the given active Pods were deleted.
   PodNumbers without(List<Pod> deleted) {
     int deletedReady = (int) deleted.stream().filter(PodOutcomes::ready).count();
     return new PodNumbers(
@@ -23,9 +23,7 @@ record PodNumbers(int active, int ready, int terminating) {
     return new PodNumbers(count, ready, terminating);
   }
 
-  /// Puts them into a status.
-  ///
-  /// @return whether that changed it
+  /// Writes the counts to a status, and returns whether it changed.
   boolean writeTo(JobStatus status) {
     boolean changed =
         NullDefaults.number(status.getActive(), 0) != active

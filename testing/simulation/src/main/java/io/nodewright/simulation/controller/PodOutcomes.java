@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// How the Job controller reads a Pod of its Job.
+/// Classifies Pods as the Job controller does.
 final class PodOutcomes {
 
   private PodOutcomes() {}
@@ -28,18 +28,16 @@ final class PodOutcomes {
     return succeeded(pod) || phase(pod).equals("Failed");
   }
 
-  /// Neither ended nor on its way to the end.
   static boolean active(Pod pod) {
     return !terminal(pod) && !Metadata.deleting(pod);
   }
 
-  /// On its way to the end.
   static boolean terminating(Pod pod) {
     return !terminal(pod) && Metadata.deleting(pod);
   }
 
-  /// Whether it counts as failed. Where only failed Pods are replaced, one that is being deleted
-  /// does not yet.
+  /// Whether the Pod counts as failed. A terminating Pod does too, unless `podReplacementPolicy` is
+  /// `Failed`.
   static boolean failed(Pod pod, Job job) {
     if (phase(pod).equals("Failed")) {
       return true;
@@ -48,7 +46,7 @@ final class PodOutcomes {
     return !onlyFailedAreReplaced && Metadata.deleting(pod) && !succeeded(pod);
   }
 
-  /// Whether the Job's policy has a failed Pod not counted.
+  /// Whether the Job's pod failure policy ignores this Pod's failure.
   static boolean ignored(Pod pod, Job job) {
     if (job.getSpec().getPodFailurePolicy() == null) {
       return false;
@@ -69,8 +67,8 @@ final class PodOutcomes {
     return condition(pod, "Ready").map(each -> "True".equals(each.getStatus())).orElse(false);
   }
 
-  /// When the back-off takes it to have ended: when its last container did; of a Pod whose main
-  /// containers never ran, when it became unready, which is when it began.
+  /// The time from which the back-off is measured: when the Pod's last container finished. If its
+  /// main containers never ran, it is when the Pod became unready, which is its start.
   static Instant finishedAt(Pod pod) {
     return ofContainers(status(pod).getContainerStatuses())
         .or(
@@ -83,7 +81,7 @@ final class PodOutcomes {
         .orElse(Instant.EPOCH);
   }
 
-  /// How often its containers were started again, all together.
+  /// The total restart count of the Pod's containers.
   static int restarts(Pod pod) {
     int restarts = 0;
     for (ContainerStatus each : NullDefaults.list(status(pod).getInitContainerStatuses())) {

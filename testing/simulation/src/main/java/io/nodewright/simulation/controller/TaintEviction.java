@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Deletes Pods that do not stand a `NoExecute` taint of their node, or no longer.
+/// Deletes Pods that do not tolerate a `NoExecute` taint of their node, or whose toleration has
+/// expired.
 public final class TaintEviction {
 
   private static final Duration AT_ONCE = Duration.ofMillis(50);
@@ -30,7 +31,6 @@ public final class TaintEviction {
     this.client = server.as("taint-eviction-controller");
   }
 
-  /// Starts one.
   public static void start(EventQueue queue, ApiServer server) {
     TaintEviction it = new TaintEviction(queue, server);
     server.subscribe(Kind.NODE, it::nodeChanged);
@@ -73,7 +73,7 @@ public final class TaintEviction {
       return;
     }
     EventQueue.Entry known = due.get(uid);
-    // The clock of a Pod goes on from the first taint.
+    // A later taint does not restart the Pod's toleration timer.
     if (known == null || !known.waits()) {
       due.put(uid, queue.after(stay.get().plus(AT_ONCE), "taint eviction", () -> evict(pod)));
     }

@@ -10,19 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// `NoExecute` taints, and which Pods stand them for how long.
+/// Matches `NoExecute` taints against Pod tolerations.
 public final class Taints {
 
   static final String NO_EXECUTE = "NoExecute";
 
   private Taints() {}
 
-  /// Whether the Pod must not be on the node at all.
+  /// Whether the node has a `NoExecute` taint that the Pod does not tolerate.
   public static boolean untolerated(Node node, Pod pod) {
     return evicting(node).stream().anyMatch(taint -> matching(taint, pod).isEmpty());
   }
 
-  /// For how long the Pod may stay from now on; empty when for ever.
+  /// How long the Pod tolerates the node's `NoExecute` taints; empty for indefinitely.
   static Optional<Duration> stay(Node node, Pod pod) {
     Optional<Duration> shortest = Optional.empty();
     for (Taint taint : evicting(node)) {

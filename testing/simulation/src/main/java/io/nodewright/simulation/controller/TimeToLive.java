@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Deletes finished Jobs when their time to live is over, with their Pods first.
+/// Deletes finished Jobs, in the foreground, once `ttlSecondsAfterFinished` has passed.
 public final class TimeToLive {
 
   private static final Duration SOON = Duration.ofMillis(50);
@@ -30,7 +30,6 @@ public final class TimeToLive {
     this.client = server.as("ttl-after-finished-controller");
   }
 
-  /// Starts one.
   public static void start(EventQueue queue, ApiServer server) {
     TimeToLive it = new TimeToLive(queue, server);
     server.subscribe(Kind.JOB, it::changed);

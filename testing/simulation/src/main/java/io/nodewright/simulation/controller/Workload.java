@@ -1,33 +1,32 @@
 package io.nodewright.simulation.controller;
 
-/// What runs in the cluster beside packages.
+/// An application that runs in the cluster, and whose Pods a drain has to deal with.
 ///
-/// @param app its name, and the label `app` of its Pods
-/// @param form how its Pods are made and owned
-/// @param replicas how many Pods it wants; each node has one of a DAEMON or MIRROR
-/// @param needed Pods that its PodDisruptionBudget keeps healthy; 0 for no budget
-/// @param graceSeconds that its Pods are given to end
-/// @param isProtected whether its Pods carry the label that NodeWrights spare
+/// @param app its name, and the `app` label of its Pods
+/// @param replicas the desired number of Pods; ignored for DAEMON and MIRROR
+/// @param needed `minAvailable` of its PodDisruptionBudget; 0 for no budget
+/// @param graceSeconds the termination grace period of its Pods
+/// @param isProtected whether its Pods have the label that `podNonInterruptLabels` selects
 public record Workload(
     String app, Form form, int replicas, int needed, int graceSeconds, boolean isProtected) {
 
-  /// The label of protected Pods, with the value `yes`.
+  /// The label of protected Pods. Its value is `yes`.
   public static final String SPARED = "spared";
 
   /// The namespace of all workloads.
   public static final String NAMESPACE = "work";
 
-  /// How Pods are made.
+  /// What creates and owns the workload's Pods.
   public enum Form {
-    /// A ReplicaSet's, made anew on another node when they go.
+    /// A ReplicaSet, which replaces deleted Pods on a schedulable node.
     REPLICAS,
-    /// One on each node, cordoned or not.
+    /// A DaemonSet, with one Pod on each node, even a cordoned one.
     DAEMON,
-    /// One on each node, the kubelet's own.
+    /// A static Pod on each node.
     MIRROR,
-    /// Nobody's: made once.
+    /// A Pod without a controller.
     BARE,
-    /// Nobody's, and over at once.
+    /// A Pod without a controller that completes immediately.
     FINISHED
   }
 }

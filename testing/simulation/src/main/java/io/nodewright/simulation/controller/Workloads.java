@@ -23,9 +23,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
-/// The workloads of a cluster, and the scheduler in one: missing Pods are made on nodes that are
-/// schedulable. A node is chosen a moment before the Pod is bound there, so that a cordon can come
-/// between.
+/// Stands in for the workload controllers and the scheduler: creates missing Pods on schedulable
+/// nodes. A node is chosen shortly before the Pod is bound, so binding can race with a cordon.
 public final class Workloads {
 
   private final EventQueue queue;
@@ -35,10 +34,9 @@ public final class Workloads {
   private final List<Workload> all;
   private final Set<String> waking = new HashSet<>();
   private final Map<String, Integer> binding = new HashMap<>();
-  private boolean calm;
+  private boolean faultsEnded;
   private int made;
 
-  /// @param random for delays and choices of nodes
   public Workloads(EventQueue queue, ApiServer server, SeededRandom random, List<Workload> all) {
     this.queue = queue;
     this.server = server;
@@ -47,7 +45,6 @@ public final class Workloads {
     this.all = List.copyOf(all);
   }
 
-  /// Starts them.
   public void start() {
     if (all.isEmpty()) {
       return;
@@ -57,10 +54,10 @@ public final class Workloads {
     all.forEach(this::wake);
   }
 
-  /// What could hold a drain for ever ends: Pods that NodeWrights spare, those of nobody, those
-  /// whose budget made a drain time out, and replicas that a drain left when its time was over.
+  /// Deletes the Pods that could block a drain forever: protected Pods, bare Pods, Pods under a
+  /// disruption budget, and replicas left behind by a drain that timed out.
   public void calm() {
-    calm = true;
+    faultsEnded = true;
     removeWhere(
         (workload, pod) ->
             workload.isProtected()
@@ -69,8 +66,8 @@ public final class Workloads {
                 || left(workload, pod));
   }
 
-  /// Replicas that came to a node after its drain was given up, while somebody had uncordoned it,
-  /// are removed as people would.
+  /// Deletes, as a user would, replicas that were scheduled onto a node after its drain timed out
+  /// and someone uncordoned it.
   public void calmAgain() {
     removeWhere(this::left);
   }
@@ -147,7 +144,7 @@ public final class Workloads {
         fill(workload, pods.size() - over + coming, backOff(over));
       }
       case BARE, FINISHED -> {
-        if (made == 0 || (pods.isEmpty() && !server.list(Kind.NODE).isEmpty() && !calm)) {
+        if (made == 0 || (pods.isEmpty() && !server.list(Kind.NODE).isEmpty() && !faultsEnded)) {
           fill(workload, pods.size(), Duration.ZERO);
         }
       }
@@ -155,10 +152,11 @@ public final class Workloads {
   }
 
   private boolean hasEnded(Workload workload) {
-    return calm && (workload.isProtected() || workload.form() == Workload.Form.BARE);
+    return faultsEnded && (workload.isProtected() || workload.form() == Workload.Form.BARE);
   }
 
-  /// Who lost many Pods makes others later: a node that refuses them is no reason for a hot loop.
+  /// Delays new Pods in proportion to the failed ones, so that a node that rejects them causes no
+  /// hot loop.
   private static Duration backOff(int over) {
     return Duration.ofMillis(Math.min(250L * over, 10_000));
   }
@@ -171,7 +169,7 @@ public final class Workloads {
                 .map(node -> node.getMetadata().getName())
                 .toList());
     if (free.isEmpty()) {
-      return; // a node that takes Pods again wakes
+      return; // retried when a node becomes schedulable
     }
     for (int i = there; i < workload.replicas(); i++) {
       bind(workload, random.pick(free, "node", workload.app(), made, i), backOff);
@@ -237,7 +235,7 @@ public final class Workloads {
     return pod.build();
   }
 
-  /// As agents of nodes do: no taint keeps them away, a cordon neither.
+  /// Node agents tolerate every taint, including that of a cordon.
   private static void toleratesAll(PodBuilder pod) {
     pod.editSpec().addNewToleration().withOperator("Exists").endToleration().endSpec();
   }
@@ -258,7 +256,7 @@ public final class Workloads {
     return PodOutcomes.terminal(pod);
   }
 
-  /// Whether the scheduler puts Pods there that tolerate nothing.
+  /// Whether a Pod without tolerations can be scheduled on the node.
   private static boolean takesPods(Node node) {
     return node.getSpec() == null
         || (!Boolean.TRUE.equals(node.getSpec().getUnschedulable())

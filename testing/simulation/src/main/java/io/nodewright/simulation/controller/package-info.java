@@ -1,6 +1,6 @@
-/// The controllers of a cluster that our Jobs and Pods meet: Job controller, garbage collection,
-/// time to live, Pod collection, node lifecycle and taint eviction. Modelled on Kubernetes 1.34 and
-/// held to it by a conformance suite that also runs against the real ones.
+/// Models of the Kubernetes controllers that affect the operator's Jobs and Pods: the Job, TTL,
+/// node lifecycle and taint eviction controllers, and garbage collection. They follow Kubernetes
+/// 1.34, which a conformance suite verifies by also running against the real controllers.
 @NullMarked
 package io.nodewright.simulation.controller;
 

@@ -2,68 +2,65 @@ package io.nodewright.simulation.fault;
 
 import java.time.Duration;
 
-/// What goes wrong, and when: asked by the virtual cluster at each place where something may. An
-/// answer may depend on what is asked about and on the virtual time, never on earlier questions.
-/// All answers that are not given are those of a healthy, quick cluster.
+/// Decides which faults to inject. The simulated cluster calls it wherever something can fail, and
+/// the default methods describe a healthy, fast cluster. A result may depend on the arguments and
+/// the virtual time, but never on earlier calls.
 ///
-/// What happens at a time rather than at a question (a crash, a reboot, a relabelled node) is no
-/// question here: a scenario does it.
+/// Events that happen at a set time, such as crashes and reboots, are scheduled by the scenario
+/// instead.
 public interface FaultPlan {
 
-  /// Nothing goes wrong.
-  FaultPlan NONE = new FaultPlan() {};
-
-  /// What becomes of a client's request to the API server.
+  /// The outcome of a request to the API server.
   default RequestFate request(RequestFacts request) {
     return RequestFate.QUICK;
   }
 
-  /// How one change reaches one subscriber.
+  /// How a watch event is delivered to one subscriber.
   default WatchFate watch(WatchFacts change) {
     return WatchFate.AT_ONCE;
   }
 
-  /// What the kubelet does with a Pod that is new to it.
+  /// Whether and when the kubelet admits a new Pod.
   default PodFate pod(PodFacts pod) {
     return PodFate.ACCEPTED;
   }
 
-  /// Whether a pull of an image succeeds.
+  /// Whether an image pull succeeds.
   ///
-  /// @param pull how often this Pod's container has tried to pull before
+  /// @param pull the number of earlier attempts by this container
   default boolean imageThere(PodFacts pod, String image, int pull) {
     return true;
   }
 
-  /// What a run of a step comes to.
+  /// The outcome of one run of an init container.
   default StepFate step(StepFacts step) {
     return StepFate.SUCCEEDS;
   }
 
-  /// Whether the agent keeps the markers of other versions, as earlier agents did.
+  /// Whether the agent keeps the step markers of other package versions, as older agents did.
   default boolean staleMarkersCount() {
     return false;
   }
 
-  /// Whether the kubelet never finishes a deletion of that Pod, as with a process that cannot be
-  /// killed. Asked when the deletion begins; only a forced deletion ends it.
+  /// Whether the Pod stays in Terminating until it is force-deleted, as with an unkillable process.
+  /// Called when its deletion begins.
   default boolean stuckTerminating(PodFacts pod) {
     return false;
   }
 
-  /// Whether the kubelet, back after its machine lost power, does not find the containers that ran:
-  /// `ContainerStatusUnknown` in place of the exit code 255 that the runtime remembers.
+  /// Whether the container runtime has lost the Pod's containers after a power loss. They are then
+  /// reported as `ContainerStatusUnknown` instead of with exit code 255.
   default boolean containersForgotten(PodFacts pod) {
     return false;
   }
 
-  /// How long a Pod's step takes to end after it was asked to; past its grace period it is killed.
+  /// How long the Pod takes to exit after SIGTERM. It is killed if this exceeds its grace period.
   default Duration endsAfterAsked(PodFacts pod) {
     return Duration.ofMillis(200);
   }
 
-  /// Why the API server refuses to let the Job controller create a Pod of that Job (quota, Pod
-  /// security, a webhook); empty text when it allows it.
+  /// Why the API server rejects this Job's Pods (quota, Pod security, a webhook); empty if it
+  /// accepts them.
   default String podCreationRefused(String job) {
     return "";
   }

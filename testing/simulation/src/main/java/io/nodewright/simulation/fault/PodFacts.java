@@ -2,12 +2,9 @@ package io.nodewright.simulation.fault;
 
 import java.time.Instant;
 
-/// A Pod as its node meets it.
+/// Describes a Pod to a [FaultPlan].
 ///
-/// @param node the node's name
-/// @param pod the Pod's name
-/// @param uid the Pod's UID
-/// @param job the name of the Job that controls it; empty for none
-/// @param attempt how many Pods of that Job this node met before
-/// @param at now
+/// @param job the name of its controlling Job; empty for none
+/// @param attempt how many earlier Pods of that Job came to this node
+/// @param at the current virtual time
 public record PodFacts(String node, String pod, String uid, String job, int attempt, Instant at) {}

@@ -2,22 +2,22 @@ package io.nodewright.simulation.fault;
 
 import java.time.Duration;
 
-/// What the kubelet does with a Pod that is new to it.
+/// How the kubelet responds to a new Pod.
 public sealed interface PodFate {
 
-  /// The usual one.
+  /// The default: admitted after 100 ms.
   PodFate ACCEPTED = new Accepted(Duration.ofMillis(100));
 
-  /// It takes the Pod on.
+  /// The kubelet admits the Pod.
   ///
-  /// @param after how long after the Pod was created
+  /// @param after the delay from when the kubelet sees the Pod
   record Accepted(Duration after) implements PodFate {}
 
-  /// It never says anything of the Pod, as long as this kubelet lives.
+  /// The kubelet never reports a status for the Pod, until it restarts.
   record NeverAcknowledged() implements PodFate {}
 
-  /// It refuses the Pod: phase Failed, no container statuses.
+  /// The kubelet rejects the Pod: its phase is Failed, with no container statuses.
   ///
-  /// @param reason such as `OutOfcpu`, `OutOfmemory`, `OutOfpods`, `UnexpectedAdmissionError`
+  /// @param reason such as `OutOfcpu`, `OutOfmemory`, `OutOfpods` or `UnexpectedAdmissionError`
   record Refused(Duration after, String reason) implements PodFate {}
 }

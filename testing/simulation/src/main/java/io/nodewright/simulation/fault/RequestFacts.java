@@ -2,18 +2,17 @@ package io.nodewright.simulation.fault;
 
 import java.time.Instant;
 
-/// A request on its way to the API server.
+/// Describes an API request to a [FaultPlan].
 ///
-/// @param who the client
-/// @param verb such as `create`, `patch`, `delete`, `get`, `list`
+/// @param who the client's name
+/// @param verb such as `create`, `patch`, `delete`, `get` or `list`
 /// @param kind such as `Job`
-/// @param name of the object; empty for a list
-/// @param number how many requests this client made before, all kinds together
-/// @param at when it was sent
+/// @param name the object's name; empty for a list
+/// @param number how many requests this client has sent before
+/// @param at when the request was sent
 public record RequestFacts(
     String who, String verb, String kind, String name, long number, Instant at) {
 
-  /// Whether it would change something.
   public boolean writes() {
     return !verb.equals("get") && !verb.equals("list");
   }

@@ -2,32 +2,27 @@ package io.nodewright.simulation.fault;
 
 import java.time.Duration;
 
-/// What becomes of a request.
+/// The outcome of an API request.
 public sealed interface RequestFate {
 
-  /// The usual one.
+  /// The default: served within a few milliseconds.
   RequestFate QUICK = new Served(Duration.ofMillis(2), Duration.ofMillis(1));
 
-  /// It is served and answered.
-  ///
-  /// @param there until the API server acts
-  /// @param back until the answer arrives
+  /// The request is served and the response arrives.
   record Served(Duration there, Duration back) implements RequestFate {}
 
-  /// The API server answers with an error and does nothing: 429, 500, 503.
+  /// The API server changes nothing and returns an error, such as 429, 500 or 503.
   ///
-  /// @param after until the answer arrives
-  /// @param code HTTP status
+  /// @param after the time until the response arrives
   record Refused(Duration after, int code) implements RequestFate {}
 
-  /// It never arrives; the client hears of that as of a broken connection.
+  /// The request never reaches the API server, and the client sees a connection error.
   ///
-  /// @param after until the client gives up
+  /// @param after the time until the client gives up
   record NeverArrived(Duration after) implements RequestFate {}
 
-  /// The API server acts, and the answer is lost.
+  /// The API server serves the request, but the response is lost.
   ///
-  /// @param there until the API server acts
-  /// @param after until the client gives up, counted from sending
+  /// @param after the time from sending until the client gives up
   record AnswerLost(Duration there, Duration after) implements RequestFate {}
 }

@@ -2,16 +2,11 @@ package io.nodewright.simulation.fault;
 
 import java.time.Instant;
 
-/// A run of one init container of a Pod of ours.
+/// Describes one run of an init container to a [FaultPlan]. The NodeWright, package, version and
+/// stage are empty for a Pod that the operator did not create.
 ///
-/// @param pod the Pod it is in
-/// @param nodeWright whose; empty, as all names here, for a Pod that is none of ours
-/// @param packageName the package
-/// @param version its version
-/// @param stage the stage
-/// @param step which container
-/// @param earlier how often this step of this package stage began on this machine before
-/// @param at when it begins
+/// @param earlier how often this step of this package stage has started on this machine before
+/// @param at when the container starts
 public record StepFacts(
     PodFacts pod,
     String nodeWright,
@@ -22,20 +17,19 @@ public record StepFacts(
     int earlier,
     Instant at) {
 
-  /// The node it runs on.
   public String node() {
     return pod.node();
   }
 
-  /// The init containers of our Pods.
+  /// The init containers of the operator's Pods.
   public enum Step {
     /// Copies the package to the host.
     COPY,
-    /// Does the stage's work.
+    /// Runs the stage's scripts.
     WORK,
-    /// Checks it.
+    /// Runs the stage's checks.
     CHECK,
-    /// Carries an interrupt out.
+    /// Runs an interrupt.
     INTERRUPT
   }
 }

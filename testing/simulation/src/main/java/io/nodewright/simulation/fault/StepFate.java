@@ -2,28 +2,21 @@ package io.nodewright.simulation.fault;
 
 import java.time.Duration;
 
-/// What a run of a step comes to.
+/// The outcome of one run of an init container.
 public sealed interface StepFate {
 
-  /// The usual one.
+  /// The default: exits with 0 after half a second.
   StepFate SUCCEEDS = new Exits(Duration.ofMillis(500), 0);
 
-  /// It ends by itself.
-  ///
-  /// @param takes how long it runs
-  /// @param code its exit code; 137 is that of a process that was killed
+  /// The container exits with `code` after running for `takes`. Code 137 means that it was killed.
   record Exits(Duration takes, int code) implements StepFate {}
 
-  /// It is killed for its memory.
-  ///
-  /// @param takes how long it runs
+  /// The container is OOM-killed after running for `takes`.
   record OutOfMemory(Duration takes) implements StepFate {}
 
-  /// It never ends by itself.
+  /// The container never exits by itself.
   record Hangs() implements StepFate {}
 
-  /// It does all its work, and is killed before it can say so.
-  ///
-  /// @param takes how long it runs
+  /// The container finishes its work on the host, but is killed before it can exit with 0.
   record KilledAfterWork(Duration takes) implements StepFate {}
 }

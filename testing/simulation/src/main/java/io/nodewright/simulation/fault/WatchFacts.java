@@ -2,11 +2,9 @@ package io.nodewright.simulation.fault;
 
 import java.time.Instant;
 
-/// A change on its way to a subscriber.
+/// Describes a watch event to a [FaultPlan].
 ///
-/// @param subscriber who watches
 /// @param kind such as `Job`
-/// @param name of the object
-/// @param version the object's resource version after the change
-/// @param at when it happened
+/// @param version the object's resourceVersion after the change
+/// @param at when the change was stored
 public record WatchFacts(String subscriber, String kind, String name, long version, Instant at) {}

@@ -2,33 +2,29 @@ package io.nodewright.simulation.fault;
 
 import java.time.Duration;
 
-/// How a change reaches a subscriber. Changes of one kind never overtake each other.
+/// How a watch event reaches a subscriber. Events of one kind are never reordered.
 public sealed interface WatchFate {
 
-  /// The usual one.
+  /// The default: delivered after 2 ms.
   WatchFate AT_ONCE = new Delivered(Duration.ofMillis(2));
 
-  /// It arrives.
-  ///
-  /// @param lag how long it takes
+  /// The event is delivered after `lag`.
   record Delivered(Duration lag) implements WatchFate {}
 
-  /// Until it arrives, later changes of the same object take its place: only the last is delivered.
-  ///
-  /// @param lag how long it waits for later ones
+  /// The event is delayed by `lag`. Later events for the same object replace it in the meantime, so
+  /// only the last is delivered.
   record Merged(Duration lag) implements WatchFate {}
 
-  /// It arrives, and later once more: the object seems to go back, and then forward to the latest
-  /// that was delivered.
+  /// The event is delivered twice. The second time, the object appears to revert, and then returns
+  /// to the latest version delivered.
   ///
-  /// @param lag how long it takes
-  /// @param again how long after the first delivery
+  /// @param again the time from the first delivery to the second
   record Redelivered(Duration lag, Duration again) implements WatchFate {}
 
-  /// The watch breaks before it arrives; after a while the subscriber lists anew.
+  /// The watch disconnects before the event is delivered, and the subscriber relists later.
   ///
-  /// @param until how long the subscriber is without a watch
-  /// @param emptyFirst whether the first list it gets is empty, wrongly; a right one follows after
-  ///   the same time again
+  /// @param until the time until it relists
+  /// @param emptyFirst whether the first list is wrongly empty; a correct one follows after the
+  ///   same delay
   record Broken(Duration until, boolean emptyFirst) implements WatchFate {}
 }

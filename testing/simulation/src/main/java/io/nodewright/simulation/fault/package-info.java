@@ -1,5 +1,5 @@
-/// What can go wrong, as questions that the virtual cluster asks and a scenario answers. Nothing
-/// here knows how an answer is carried out.
+/// The fault injection interface, which the simulated cluster calls and a scenario implements. This
+/// package only describes faults and does not carry them out.
 @NullMarked
 package io.nodewright.simulation.fault;
 

@@ -7,13 +7,13 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.Map;
 
-/// I62: an interrupt Job is ended for its restarts when they have reached its allowance, not
-/// before.
+/// V-restarts: the operator fails an interrupt Job only once its restarts have reached its restart
+/// allowance.
 final class AllowanceSpent implements Invariant {
 
   @Override
   public String id() {
-    return "I62";
+    return "V-restarts";
   }
 
   @Override

@@ -10,7 +10,8 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Where a NodeWright's work has begun and not ended. Only such work may pass an ordering barrier.
+/// Tracks the nodes on which a NodeWright's work has started but not finished. Only such work may
+/// continue past a `sequencing: all` barrier.
 final class BegunWork {
   private record Place(String nodeWright, String node) {}
 
@@ -18,7 +19,7 @@ final class BegunWork {
   private final Set<Place> workedOn = new HashSet<>();
   private final Set<String> failed = new HashSet<>();
 
-  /// Call before the change is part of the state.
+  /// Call this before the change is applied to the cluster state.
   void apply(ClusterState state, Change<?> change) {
     if (change.before() == null && change.after() instanceof Job created) {
       state
@@ -60,7 +61,8 @@ final class BegunWork {
         .containsKey(Keys.cordon(place.nodeWright()));
   }
 
-  /// A health check is part of the work, and so is the fix for a failed one.
+  /// Whether the NodeWright has unfinished work on the node. That includes its health check, and
+  /// the fix for a failed one.
   boolean on(String nodeWright, Node node) {
     Place place = new Place(nodeWright, node.getMetadata().getName());
     return (underCordon.contains(place) && UncordonAlone.cordoned(node))

@@ -26,18 +26,19 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// V-budget: no node is admitted past its compartment's batch size at that moment. Checked when a
-/// status is stored that has new members: nobody runs any more where not all may, and they fit the
-/// size, which is smaller after a failed batch as long as so few nodes are through that it has to
-/// be.
+/// V-budget: no batch admits more nodes than its compartment's current batch size.
+///
+/// Checked whenever a stored status has new batch members. The previous batch must have finished,
+/// unless all nodes may run at once. After a failed batch, the size shrinks while progress is below
+/// the safety limit.
 final class Budget implements Invariant {
 
-  /// How long after a look at a taken name the next one comes, at most.
+  /// The longest interval at which the operator rechecks a conflicting Job name.
   private static final Duration NAMES_LOOKED_AT = Duration.ofSeconds(30);
 
   private final Duration clockOff;
 
-  /// @param clockOff how far the operator's clock may be off in this run
+  /// @param clockOff the largest skew of the operator's clock in this run
   Budget(Duration clockOff) {
     this.clockOff = clockOff;
   }
@@ -99,7 +100,7 @@ final class Budget implements Invariant {
     if (admitted.isEmpty()) {
       return;
     }
-    // What a person changed a moment ago may have been counted otherwise.
+    // The operator may not yet have seen a user's recent change.
     if (!moment.knewLatest(
             "DeploymentPolicy", NullDefaults.text(after.getSpec().deploymentPolicy()))
         || anyNodeTouched(moment)
@@ -118,7 +119,7 @@ final class Budget implements Invariant {
     }
   }
 
-  /// Whether a node was neither complete nor failed, as far as the decision can have known.
+  /// Whether the decision must have seen the node as neither complete nor failed.
   private boolean isUnprocessed(Moment moment, NodeWrightView view, Node node) {
     return moment.known(Fact.incomplete(view.name(), node.getMetadata().getName()))
         && !drainTimedOut(moment, view, node)
@@ -126,13 +127,13 @@ final class Budget implements Invariant {
             .noneMatch(entry -> entry.state() == StageState.ERRORING);
   }
 
-  /// A node that went is one less than the decision counted.
+  /// The decision may still have counted a node that was just deleted.
   private static boolean anyNodeTouched(Moment moment) {
     return moment.mayBeUnknown(moment.state().lastTouched("Node"));
   }
 
-  /// With our cordon, an unfinished Job, an open entry or a check to pass: it gets its place back,
-  /// and is no admission.
+  /// A node with the NodeWright's cordon, an unfinished Job, an open stage or a pending health
+  /// check is only rejoining its batch, which is not an admission.
   private static boolean atWork(Moment moment, NodeWrightView view, Node node) {
     ClusterState state = moment.state();
     String name = node.getMetadata().getName();
@@ -152,7 +153,7 @@ final class Budget implements Invariant {
             .anyMatch(entry -> entry.state().open());
   }
 
-  /// A member that is eligible and has no outcome.
+  /// Whether a batch member is still eligible, and has neither completed nor failed.
   private boolean runs(Moment moment, NodeWrightView view, Node node) {
     ClusterState state = moment.state();
     String name = node.getMetadata().getName();
@@ -184,7 +185,8 @@ final class Budget implements Invariant {
         && moment.known(Fact.incomplete(view.name(), name));
   }
 
-  /// Batches skip a node that a MaintenancePolicy holds, which it can until a stage has begun.
+  /// Batches skip a node that waits for a MaintenancePolicy's slot, which is possible until a stage
+  /// has started.
   private static boolean mayAwaitMaintenance(ClusterState state, NodeWrightView view, Node node) {
     return state.server().list(Kind.MAINTENANCE_POLICY).stream()
         .map(MaintenancePolicies::view)
@@ -202,8 +204,8 @@ final class Budget implements Invariant {
                     || !slot.nodeWright().equals(view.name()));
   }
 
-  /// Where somebody else's object has the name of a Job that the node needs, it is blocked, until
-  /// that name was looked at again.
+  /// A node is blocked while an unrelated object has the name of a Job that it needs, and until the
+  /// operator has rechecked that name.
   private static boolean nameTaken(Moment moment, NodeWrightView view, Node node) {
     String name = node.getMetadata().getName();
     return moment.state().entries(node, view.name()).keySet().stream()
@@ -223,9 +225,8 @@ final class Budget implements Invariant {
         .isBefore(moment.decidedAt().minus(moment.asked()));
   }
 
-  /// A drain whose time is over is a definitive outcome: from that moment on, though the node's
-  /// status says so only a write later, and as long as that stands. By the operator's clock, which
-  /// may be ahead.
+  /// A drain timeout counts as a failure as soon as it expires, before the node's status shows it.
+  /// The operator measures it on its own clock, which may be ahead.
   private boolean drainTimedOut(Moment moment, NodeWrightView view, Node node) {
     Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
     String began = annotations.get(Keys.drainStart(view.name()));
@@ -242,7 +243,7 @@ final class Budget implements Invariant {
     return over || "erroring".equals(annotations.get(Keys.status(view.name())));
   }
 
-  /// A node that is lost keeps its place only while a stage has begun there and is not through.
+  /// An unreachable or NotReady node stays in its batch only while it has an unfinished stage.
   private static boolean begun(ClusterState state, NodeWrightView view, Node node) {
     return state.entries(node, view.name()).values().stream()
         .anyMatch(
@@ -250,7 +251,8 @@ final class Budget implements Invariant {
                 entry.state() == StageState.IN_PROGRESS || entry.state() == StageState.ERRORING);
   }
 
-  /// A deletion is through with a node where nothing runs and nothing is to be uninstalled.
+  /// A NodeWright that is being deleted has finished with a node once no Job runs there and nothing
+  /// is left to uninstall.
   private static boolean through(ClusterState state, NodeWrightView view, Node node) {
     return view.deleting()
         && view.spec().packages().values().stream()

@@ -38,7 +38,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The stored objects, decoded, with the time of each change.
+/// The objects in the API server, decoded, with the time of each change.
 public final class ClusterState {
 
   private final ApiServer server;
@@ -56,12 +56,11 @@ public final class ClusterState {
   private @Nullable Change<?> checked;
   private List<EntryChange> entryChanges = List.of();
 
-  /// Nothing yet; it grows by [#apply].
+  /// Starts empty. Pass every stored change to [#apply].
   public ClusterState(ApiServer server) {
     this.server = server;
   }
 
-  /// Takes a change in.
   public void apply(Change<?> change) {
     begun.apply(this, change);
     if (!Writer.isOperator(change.who())) {
@@ -80,12 +79,12 @@ public final class ClusterState {
     }
   }
 
-  /// Since when a fact is true; empty when it is not.
+  /// Since when the fact has been true; empty if it is false.
   public Optional<Instant> since(Fact fact) {
     return Optional.ofNullable(since.get(fact));
   }
 
-  /// When a fact ceased to be true; never, when it is true or has not been.
+  /// When the fact last became false; [Instant#MIN] if it never has.
   Instant ceased(Fact fact) {
     return ceased.getOrDefault(fact, Instant.MIN);
   }
@@ -94,23 +93,23 @@ public final class ClusterState {
     return begun;
   }
 
-  /// When a NodeWright was gone last.
+  /// When a NodeWright was last removed from the API server.
   Instant nodeWrightWent() {
     return nodeWrightWent;
   }
 
-  /// Whether a person wrote the record in place of an unreadable one, so that its config is
-  /// unknown.
+  /// Whether a user wrote this package record to replace an unreadable one, so that the host's
+  /// config is unknown.
   boolean vouched(String nodeWright, PackageRef ref, String node) {
     return vouched.containsKey(new Vouched(nodeWright, ref, node));
   }
 
-  /// When somebody who is no operator changed that object last.
+  /// When a client other than the operator last changed the object.
   Instant lastTouched(String kind, String name) {
     return touched.getOrDefault(kind + " " + name, Instant.MIN);
   }
 
-  /// When somebody who is no operator changed any object of that kind last, also one that is gone.
+  /// When a client other than the operator last changed or deleted any object of that kind.
   Instant lastTouched(String kind) {
     return touched.entrySet().stream()
         .filter(each -> each.getKey().startsWith(kind + " "))
@@ -119,39 +118,38 @@ public final class ClusterState {
         .orElse(Instant.MIN);
   }
 
-  /// All nodes by name.
   public SortedMap<String, Node> nodes() {
     return Collections.unmodifiableSortedMap(nodes);
   }
 
-  /// All NodeWrights by name, decoded.
   public SortedMap<String, NodeWrightView> nodeWrights() {
     return Collections.unmodifiableSortedMap(nodeWrights);
   }
 
-  /// Jobs of ours, by no order.
+  /// The operator's Jobs, in no particular order.
   Collection<JobFacts> jobs() {
     return jobs.values();
   }
 
-  /// When an unfinished Job of the NodeWright went from the node last, whatever node has its name
-  /// now; never, when none did.
+  /// When a Job of the NodeWright was last known to be unfinished on a node of this name, as of its
+  /// last change or deletion; [Instant#MIN] if never.
   Instant workedUntil(String nodeWright, String node) {
     return workedUntil.getOrDefault(new JobPlace(nodeWright, node), Instant.MIN);
   }
 
-  /// The Job of that name; empty when there is none of ours.
+  /// The operator's Job of that name, if there is one.
   Optional<JobFacts> job(String name) {
     return Optional.ofNullable(jobs.get(name));
   }
 
-  /// The API server, for what is not kept here.
+  /// The API server, for objects that this class does not track.
   ApiServer server() {
     return server;
   }
 
-  /// What a change that is not part of this yet does to records; found once for all that check it.
-  @SuppressWarnings("ReferenceEquality") // each change is one object
+  /// The package records that a change, not yet applied, modifies. The result is cached for all
+  /// invariants.
+  @SuppressWarnings("ReferenceEquality") // each change is a single instance
   List<EntryChange> entryChanges(Change<?> change) {
     if (checked != change) {
       checked = change;
@@ -160,33 +158,33 @@ public final class ClusterState {
     return entryChanges;
   }
 
-  /// How stored objects read.
   StoredViews views() {
     return server.views();
   }
 
-  /// What a node records for a NodeWright.
+  /// The NodeWright's `nodeState` annotation on the node, decoded.
   NodeState record(Node node, String nodeWright) {
     String text =
         NullDefaults.map(node.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));
     return text == null ? NodeState.EMPTY : records.computeIfAbsent(text, NodeStates::read);
   }
 
-  /// The readable entries of a node for a NodeWright; none when they cannot be read.
+  /// The node's package records for the NodeWright; empty if the annotation is unreadable.
   SortedMap<PackageRef, PackageRecord> entries(Node node, String nodeWright) {
     return record(node, nodeWright) instanceof NodeState.Known(var entries)
         ? entries
         : Collections.emptySortedMap();
   }
 
-  /// Nodes in a NodeWright's scope: that it selects, and that do not wait for their gate.
+  /// The nodes that the NodeWright selects, except new ones that still await the runtime-required
+  /// taint.
   List<Node> selected(NodeWrightView nodeWright) {
     return nodes.values().stream()
         .filter(node -> selects(nodeWright, node) && !heldOut(node))
         .toList();
   }
 
-  /// Whether a node is new and has to be gated before anything is done there.
+  /// Whether the node is new and must get the runtime-required taint before any work starts on it.
   boolean heldOut(Node node) {
     return untouched(node)
         && NullDefaults.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
@@ -194,13 +192,13 @@ public final class ClusterState {
         && nodeWrights.values().stream().anyMatch(each -> gatesNew(each) && selects(each, node));
   }
 
-  /// Whether a node carries no annotation of ours.
+  /// Whether the node has none of the operator's annotations.
   static boolean untouched(Node node) {
     return NullDefaults.map(node.getMetadata().getAnnotations()).keySet().stream()
         .noneMatch(key -> key.startsWith(Keys.PREFIX));
   }
 
-  /// Whether new nodes are gated for a NodeWright: also while it is paused.
+  /// Whether the NodeWright auto-taints new nodes. It does so even while paused.
   static boolean gatesNew(@Nullable NodeWrightView nodeWright) {
     return nodeWright != null
         && nodeWright.spec().runtimeRequired()
@@ -209,7 +207,7 @@ public final class ClusterState {
         && !nodeWright.deleting();
   }
 
-  /// Whether a NodeWright selects a node. Scenarios select by equal labels alone.
+  /// Whether the NodeWright selects the node. Scenarios use only `matchLabels`.
   boolean selects(NodeWrightView nodeWright, Node node) {
     Optional<NodeWright> stored = server.get(Kind.NODEWRIGHT, nodeWright.name());
     return stored.isPresent()
@@ -238,7 +236,7 @@ public final class ClusterState {
     return entries.values().stream().anyMatch(entry -> sameName(entry, spec));
   }
 
-  /// Whether a reset has left the package on the host.
+  /// Whether the `managed` annotation shows that the package is still on the host after a reset.
   private boolean remembered(PackageSpec spec, Node node, NodeWrightView nodeWright) {
     String text =
         NullDefaults.map(node.getMetadata().getAnnotations()).get(Keys.managed(nodeWright.name()));
@@ -254,7 +252,8 @@ public final class ClusterState {
     return spec.uninstallEnabled() && (spec.uninstallApply() || nodeWright.deleting());
   }
 
-  /// Whether no stage or uninstall is left. A config edit that has not begun there is not counted.
+  /// Whether no stage or uninstall remains on the node. Config edits that have not started there
+  /// are ignored.
   boolean complete(NodeWrightView nodeWright, Node node) {
     if (!(record(node, nodeWright.name()) instanceof NodeState.Known(var entries))) {
       return false;
@@ -269,8 +268,8 @@ public final class ClusterState {
     return true;
   }
 
-  /// Whether later NodeWrights wait for this one on a node: one that is being deleted holds only
-  /// nodes where it has something to uninstall, or may have.
+  /// Whether later NodeWrights must wait for this one on the node. One that is being deleted blocks
+  /// them only where it may have something to uninstall.
   private boolean holdsBack(NodeWrightView nodeWright, Node node) {
     if (!nodeWright.deleting()) {
       return !complete(nodeWright, node) || awaitsConfig(nodeWright, node);
@@ -385,7 +384,7 @@ public final class ClusterState {
     }
   }
 
-  /// What is in whose scope may be otherwise now.
+  /// Recomputes the facts that depend on which nodes await the runtime-required taint.
   private void gateChanged(Instant at) {
     nodes.forEach((name, node) -> set(Fact.heldOut(name), heldOut(node), at));
     nodeWrights.values().forEach(each -> nodes.values().forEach(node -> onNode(each, node, at)));
@@ -424,15 +423,15 @@ public final class ClusterState {
     }
   }
 
-  /// Whether the record says something else now, other than that it goes on with the config that it
-  /// has; one that cannot be read may come back as it was.
+  /// Whether a user-written record has since changed, other than by advancing with the same config.
+  /// An unreadable record does not count, since it may be restored.
   private boolean moved(Map.Entry<Vouched, PackageRecord> each, Node after) {
     return record(after, each.getKey().nodeWright)
             instanceof NodeState.Known(SortedMap<PackageRef, PackageRecord> entries)
         && !goesOn(each.getValue(), entries.get(each.getKey().ref));
   }
 
-  /// Unchanged, from `config` to its end, or to the stages that follow it.
+  /// Whether the record is unchanged, has completed `config`, or has reached a later stage.
   private static boolean goesOn(PackageRecord before, @Nullable PackageRecord after) {
     return after != null
         && (after.at(before.stage(), before.state())
@@ -456,7 +455,7 @@ public final class ClusterState {
         && Objects.equals(before.getSpec(), after.getSpec());
   }
 
-  /// Whether the node has another boot than the one that `REAPPLY_ON_REBOOT` handled last.
+  /// Whether the node's boot ID differs from the last one that `REAPPLY_ON_REBOOT` handled.
   static boolean rebootUnhandled(NodeWrightView nodeWright, Node node) {
     String handled = rollout(node, nodeWright.name()).bootId();
     if (handled.isEmpty()) {
@@ -471,7 +470,7 @@ public final class ClusterState {
             .getOrDefault(Keys.rollout(nodeWright), "{}"));
   }
 
-  /// The boot ID of a node; empty when it is none or tells none.
+  /// The node's boot ID; empty if the object is not a Node or reports none.
   static String bootId(@Nullable HasMetadata object) {
     return object instanceof Node node
             && node.getStatus() != null
@@ -480,7 +479,7 @@ public final class ClusterState {
         : "";
   }
 
-  /// Name of an object's NodeWright by its label; empty for none.
+  /// The name of the NodeWright in the object's label; empty if there is none.
   public static String nodeWrightOf(HasMetadata object) {
     return NullDefaults.text(NullDefaults.map(object.getMetadata().getLabels()).get(Keys.NAME));
   }

@@ -3,12 +3,12 @@ package io.nodewright.simulation.invariant;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.server.Change;
 
-/// LX2: a complete stage never turns erroring.
+/// V-complete: a completed stage never becomes `erroring`.
 final class CompleteStays implements Invariant {
 
   @Override
   public String id() {
-    return "LX2";
+    return "V-complete";
   }
 
   @Override

@@ -16,15 +16,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// LX11: a ConfigMap's data is not replaced while its NodeWright is paused or disabled, while the
-/// package is being uninstalled, or while nodes are still rolling out the data without a failure.
+/// V-configmap: a package's ConfigMap is not updated while its NodeWright is paused or disabled,
+/// while the package is being uninstalled, or while its current data is still rolling out without
+/// failures.
 final class ConfigEditsWait implements Invariant {
 
   private Instant selectorChanged = Instant.MIN;
 
   @Override
   public String id() {
-    return "LX11";
+    return "V-configmap";
   }
 
   @Override

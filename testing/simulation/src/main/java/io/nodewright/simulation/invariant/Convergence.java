@@ -18,20 +18,20 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 
-/// V-live's end: everything that is asked for is so, on the nodes, in the status and on the hosts,
-/// and nothing is left over.
+/// The goal state for V-live: the nodes, statuses and hosts match the specs, and nothing is left
+/// over.
 public final class Convergence {
 
   private final ClusterState state;
   private final Function<String, Optional<Host>> hosts;
 
-  /// @param hosts the disk of a node's machine
+  /// @param hosts looks up a host by node name
   public Convergence(ClusterState state, Function<String, Optional<Host>> hosts) {
     this.state = state;
     this.hosts = hosts;
   }
 
-  /// The first thing that is not as it is to be in the end; empty when all is.
+  /// Describes the first difference from the goal state; empty if the cluster has converged.
   public Optional<String> missing() {
     for (NodeWrightView nodeWright : state.nodeWrights().values()) {
       Optional<String> missing = missing(nodeWright);
@@ -59,8 +59,7 @@ public final class Convergence {
     return Optional.empty();
   }
 
-  /// No cordon but the one that is to stay, and that while the node is cordoned; no gate that
-  /// nobody keeps shut.
+  /// Checks that the node has no leftover cordon, annotation, label or runtime-required taint.
   private Optional<String> missing(Node node) {
     String name = node.getMetadata().getName();
     Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
@@ -82,7 +81,7 @@ public final class Convergence {
     boolean asked =
         state.nodeWrights().values().stream()
             .anyMatch(each -> each.spec().runtimeRequired() && state.selects(each, node));
-    if (asked // with the last that asks went whoever takes the mark away
+    if (asked // only a runtime-required NodeWright removes this annotation
         && annotations.containsKey(Keys.RUNTIME_REQUIRED_CORDON)
         && !UncordonAlone.cordoned(node)) {
       return Optional.of(name + " is marked as cordoned, and is not");
@@ -96,7 +95,7 @@ public final class Convergence {
     return gated
             && (asked
                 || annotations.containsKey(
-                    Keys.OWN_TAINT)) // and everybody is through, or the above would have told
+                    Keys.OWN_TAINT)) // every NodeWright is known to be complete
         ? Optional.of(name + " keeps its gate, with everybody through")
         : Optional.empty();
   }
@@ -151,7 +150,7 @@ public final class Convergence {
     return Optional.empty();
   }
 
-  /// What the record says is done must be on the disk: that version, with that config.
+  /// A package that is recorded as done must be on the host, with the spec's version and config.
   private Optional<String> missingOnHost(NodeWrightView nodeWright, Node node) {
     String nodeName = node.getMetadata().getName();
     Optional<Host> host = hosts.apply(nodeName);

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// V-cordon: nobody is asked to leave a node before its cordon was seen, or while protected Pods
-/// hold it, or with less grace than it has; no cordon of ours is left without a holder; a cordon of
-/// somebody else is never taken as ours.
+/// V-cordon: no Pod is evicted before the operator has seen the cordon, or with the wrong grace
+/// period, and protected, DaemonSet and mirror Pods are never evicted. The operator never leaves
+/// its cordon without an owner, and never claims someone else's.
 final class CordonsKept implements Invariant {
 
   private final Map<String, Instant> cordonedSince = new HashMap<>();

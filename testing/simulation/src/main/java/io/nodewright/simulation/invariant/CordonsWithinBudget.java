@@ -12,9 +12,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
-/// V-disruption: a NodeWright cordons no further node while those that it holds cordoned fill its
-/// budget. They are counted from the Node objects. Ignored nodes are exempt, and so are failed
-/// nodes under a `failureThreshold`.
+/// V-disruption: a NodeWright cordons no further node while its existing cordons fill its budget.
+/// They are counted from the Node objects. Ignored nodes are exempt, and so are failed nodes under
+/// a `failureThreshold`.
 final class CordonsWithinBudget implements Invariant {
   /// When a node last joined, left or was relabelled, which can change compartments and sizes.
   private Instant regrouped = Instant.MIN;

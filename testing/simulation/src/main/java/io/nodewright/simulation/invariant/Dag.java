@@ -43,7 +43,8 @@ final class Dag implements Invariant {
     }
   }
 
-  /// Not when a config change or a cancelled uninstall sends the entry back: that is no start.
+  /// Moving a record back to an earlier stage, after a config change or a cancelled uninstall, does
+  /// not count as a start.
   private static boolean begins(EntryChange entry) {
     Stage stage = entry.after().getFirst().stage();
     boolean sentBack = !entry.created() && !stage.after(entry.before().getFirst().stage());

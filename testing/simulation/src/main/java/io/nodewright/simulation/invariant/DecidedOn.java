@@ -20,19 +20,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// LW2: nothing old is written over something new. A write of an operator meets what it was decided
-/// on: the same node by UID, keys that nobody else changed since; a NodeWright that nobody else
-/// changed since, when its status is written; a Job that was there, when it is deleted. A key that
-/// others changed and that has the old value again is as it was decided on: no precondition on our
-/// own keys can tell.
+/// V-stale: an operator write never overwrites a change that was made after its decision. This
+/// covers a Node's UID and annotations, a NodeWright's status, and the deletion of a re-created
+/// Job.
+///
+/// An annotation that others changed and then restored is exempt, because no precondition on its
+/// value can detect that.
 final class DecidedOn implements Invariant {
 
-  /// By how much a watch may be late.
+  /// The longest watch delay that any scenario injects.
   private static final Duration LAG = Duration.ofSeconds(30);
 
   private final Map<String, Last> lastChanges = new HashMap<>();
 
-  /// What keys were set to, and when; an empty text where they were taken off.
+  /// The history of each annotation's values. An empty string means that it was removed.
   private final Map<String, NavigableMap<Instant, String>> values = new HashMap<>();
 
   private final WriteOrigin origin;
@@ -43,7 +44,7 @@ final class DecidedOn implements Invariant {
 
   @Override
   public String id() {
-    return "LW2";
+    return "V-stale";
   }
 
   @Override
@@ -133,8 +134,8 @@ final class DecidedOn implements Invariant {
     }
   }
 
-  /// Whether the key has a value that it had when that was decided, or so shortly before that the
-  /// operator may have seen it still.
+  /// Whether the annotation had this value at the time of the decision, or so recently that the
+  /// operator's cache may still have shown it.
   private boolean isAsDecidedOn(Moment moment, String key, String value) {
     NavigableMap<Instant, String> known = values.getOrDefault(key, new TreeMap<>());
     Instant decided = moment.decidedAt();

@@ -28,7 +28,7 @@ final class DeclaredInterrupts {
   private final Map<Installation, SortedMap<String, Declaration>> declared = new HashMap<>();
   private final Map<Installation, SortedMap<String, String>> lastConfig = new HashMap<>();
 
-  /// The declarations of a package, by key. A removed key that a wildcard matches is among them.
+  /// The package's declarations by config key, including removed keys that a wildcard matches.
   SortedMap<String, Declaration> of(Installation installation) {
     return declared.getOrDefault(installation, Collections.emptySortedMap());
   }

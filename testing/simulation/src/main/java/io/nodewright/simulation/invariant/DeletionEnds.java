@@ -11,9 +11,9 @@ import io.nodewright.simulation.server.Kind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// V-delete and LX15: the finalizer goes only when no enabled package is recorded on a selected
-/// node and our keys are off the nodes, but for records that stay as markers. That it goes in the
-/// end is part of V-live.
+/// Checks the removal of a NodeWright's finalizer. V-delete requires that its status and cordon
+/// keys are gone from all nodes. V-uninstalled requires that no selected node still records a
+/// package that can be uninstalled. V-live checks that the finalizer is eventually removed.
 final class DeletionEnds implements Invariant {
 
   @Override
@@ -27,7 +27,7 @@ final class DeletionEnds implements Invariant {
       return;
     }
     findings.checked(id());
-    findings.checked("LX15");
+    findings.checked("V-uninstalled");
     NodeWrightView nodeWright = moment.state().nodeWrights().get(change.name());
     if (nodeWright == null || !nodeWright.deleting()) {
       findings.violated(id(), moment.at(), change.name() + " is not being deleted");
@@ -40,8 +40,7 @@ final class DeletionEnds implements Invariant {
     }
   }
 
-  /// The last finalizer takes the object along: what is told of then is the object as it leaves,
-  /// without it.
+  /// Removing the last finalizer deletes the object, so that change is reported as a deletion.
   private static boolean finalizerGoes(Change<?> change) {
     return change.after() == null || (finalized(change.before()) && !finalized(change.after()));
   }
@@ -59,7 +58,7 @@ final class DeletionEnds implements Invariant {
       for (PackageSpec spec : nodeWright.spec().packages().values()) {
         if (spec.uninstallEnabled() && ClusterState.recorded(spec, entries)) {
           findings.violated(
-              "LX15",
+              "V-uninstalled",
               moment.at(),
               "the finalizer of %s goes while %s is recorded on %s"
                   .formatted(name, spec.ref(), nodeName));

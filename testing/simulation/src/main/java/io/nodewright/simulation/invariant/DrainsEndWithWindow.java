@@ -15,20 +15,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// V-window: a node that is only draining when the window closes is not interrupted. The drain
-/// ended outside the window if a Pod that held it left then, and the node had no Job since it was
-/// cordoned.
+/// V-window: a node that is only draining when the window closes is not interrupted. A drain counts
+/// as ending outside the window if a blocking Pod terminated then, and the node had no Job since it
+/// was cordoned.
 final class DrainsEndWithWindow implements Invariant {
 
   private record Departure(Pod pod, Instant at) {}
 
-  /// One cordon of ours on a node that had no work in progress.
+  /// A drain that the operator started on a node with no work in progress.
   private static final class Drain {
     private final Instant cordoned;
     private final List<Departure> departures = new ArrayList<>();
     private boolean hadJob;
 
-    /// When it ended, if no window was open from then until the first Job.
+    /// When the drain ended, if no window was open from then until the first Job.
     private Instant endedOutside = Instant.MAX;
 
     Drain(Instant cordoned) {

@@ -9,14 +9,14 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.server.Change;
 
-/// LX1: no entry is created from the evidence of a Job or Pod. An entry that was absent appears
-/// only as a beginning: `apply` or `upgrade`, or the `uninstall` of a version that is still on the
-/// host, in progress and without restarts.
+/// V-new-record: a package record is never reconstructed from a Job or Pod. A new record is in
+/// progress, has no restarts, and is at `apply`, at `upgrade`, or at the `uninstall` of a version
+/// that is still on the host.
 final class EntriesBegin implements Invariant {
 
   @Override
   public String id() {
-    return "LX1";
+    return "V-new-record";
   }
 
   @Override
@@ -37,7 +37,8 @@ final class EntriesBegin implements Invariant {
     }
   }
 
-  /// The node was reset, or the version was being replaced by one that is now uninstalled.
+  /// Whether the version is still on the host: the node was reset, or an upgrade from it is now
+  /// being uninstalled.
   private static boolean remembered(Moment moment, EntryChange entry) {
     String managed =
         NullDefaults.map(entry.node().getMetadata().getAnnotations())

@@ -12,14 +12,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// LW3: a stage is stored on the node, open, before its Job is created.
+/// V-record-first: a stage is recorded on the Node as unfinished before its Job is created.
 final class EntryBeforeJob implements Invariant {
 
   private final Map<String, Written> written = new HashMap<>();
 
   @Override
   public String id() {
-    return "LW3";
+    return "V-record-first";
   }
 
   @Override
@@ -55,12 +55,12 @@ final class EntryBeforeJob implements Invariant {
     }
   }
 
-  /// What another process wrote comes by the watch, as all that others write.
+  /// Another operator process's write arrives through the watch, so it may not have been seen yet.
   private boolean ofOtherLeader(String node, String process, Moment moment) {
     Written last = written.get(node);
     return last != null && !last.process.equals(process) && moment.mayBeUnknown(last.at);
   }
 
-  /// The last write of an operator on a node.
+  /// The operator's last write to a node.
   private record Written(String process, Instant at) {}
 }

@@ -17,11 +17,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What an operator changed in the record of one package on one node.
+/// A change that the operator made to one package's record in a node's `nodeState` annotation.
 ///
-/// @param nodeWright whose record
-/// @param before the entry before; empty when there was none
-/// @param after the entry after; empty when it was removed
+/// @param before the old record; empty if there was none
+/// @param after the new record; empty if it was removed
 record EntryChange(
     String nodeWright,
     Node node,
@@ -34,7 +33,7 @@ record EntryChange(
     after = List.copyOf(after);
   }
 
-  /// The changes of entries that an operator's write of a node makes; none for other changes.
+  /// The records that an operator's write to a Node changes; empty for any other change.
   static List<EntryChange> of(ClusterState state, Change<?> change) {
     return state.entryChanges(change);
   }
@@ -87,9 +86,9 @@ record EntryChange(
     return after.isEmpty();
   }
 
-  /// Whether a stage begins: the entry comes to stand at another stage, in progress. Only what
-  /// comes after an uninstall does not begin with that: there it is how the uninstall's end is
-  /// recorded, and the interrupt begins with its Job.
+  /// Whether the record moves to another stage and is in progress. `uninstall-interrupt` is
+  /// excluded: entering it only records that the uninstall has finished, and the interrupt starts
+  /// with its Job.
   boolean starts() {
     return !removed()
         && after.getFirst().state() == StageState.IN_PROGRESS
@@ -97,7 +96,8 @@ record EntryChange(
         && (created() || before.getFirst().stage() != after.getFirst().stage());
   }
 
-  /// Whether it stands at a stage of before again, or at the same: a config change, a cancel.
+  /// Whether the record moves to the same or an earlier stage, as after a config change or a
+  /// cancelled uninstall.
   boolean sentBack() {
     return !created() && !removed() && !after.getFirst().stage().after(before.getFirst().stage());
   }

@@ -11,16 +11,16 @@ import io.nodewright.simulation.server.Kind;
 import java.util.Map;
 import java.util.Optional;
 
-/// LX12: a node's status turns `erroring` only when a stage has no retry left: its entry is
-/// erroring, and no unfinished Job works on it, for one that only waits to be counted as failed
-/// does not. A drain that has begun, or a health check, may have timed out.
+/// V-erroring: a node's status becomes `erroring` only if a stage is out of retries, or a drain or
+/// health check may have timed out. A stage is out of retries if its record is `erroring` and its
+/// Job is finished, failing or gone.
 final class ErroringMeansTimedOut implements Invariant {
 
   private static final String ERRORING = "erroring";
 
   @Override
   public String id() {
-    return "LX12";
+    return "V-erroring";
   }
 
   @Override

@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// The nodes that the operator may have cordoned without a slot: they had the runtime-required
-/// taint, and no workload that it must have known of.
+/// The nodes that the operator may have cordoned without a maintenance slot: they had the
+/// runtime-required taint, and no workload that it must have seen.
 final class ExemptNodes {
   private record Running(String node, Instant since) {}
 
@@ -19,7 +19,7 @@ final class ExemptNodes {
   private final Set<String> serving = new HashSet<>();
   private final Map<String, Instant> lastGated = new HashMap<>();
 
-  /// Call before any invariant looks at the change.
+  /// Call this before any invariant checks the change.
   void observe(Moment moment, Change<?> change) {
     if (change.object() instanceof Pod pod && WorkloadPods.isOne(pod) && !WorkloadPods.stays(pod)) {
       if (change.after() != null
@@ -51,7 +51,7 @@ final class ExemptNodes {
     }
   }
 
-  /// Whether the operator may take the node for one that is not in service.
+  /// Whether the operator may consider the node not yet in service.
   boolean mayBeNew(Moment moment, Node node) {
     String name = node.getMetadata().getName();
     boolean controlPlane = PolicyNode.of(node).controlPlane() && moment.knewLatest("Node", name);
@@ -65,7 +65,7 @@ final class ExemptNodes {
                 .noneMatch(each -> each.node().equals(name) && !moment.mayBeUnknown(each.since())));
   }
 
-  /// Whether the node's present cordon may be without a slot.
+  /// Whether the node's current cordon needs no maintenance slot.
   boolean contains(String node) {
     return exempt.contains(node);
   }

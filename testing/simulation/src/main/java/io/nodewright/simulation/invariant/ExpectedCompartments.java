@@ -24,8 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The compartments of a NodeWright as invariants work them out from what is stored: who is in
-/// which, and how many nodes its next batch may have.
+/// A NodeWright's compartments and batch sizes, computed from the stored objects independently of
+/// the engine.
 final class ExpectedCompartments {
 
   static final String DEFAULT = "__default__";
@@ -37,8 +37,8 @@ final class ExpectedCompartments {
   private final SortedMap<String, Compartment> named = new TreeMap<>();
   private final SortedMap<String, String> homes = new TreeMap<>();
 
-  /// @param of with the status that is checked
-  /// @param decidedOn with the status before, which says who was in which batch
+  /// @param of the NodeWright with the status being checked
+  /// @param decidedOn the NodeWright with its previous status, which has the batch memberships
   ExpectedCompartments(ClusterState state, NodeWright of, NodeWright decidedOn) {
     this.of = of;
     this.decidedOn = decidedOn;
@@ -58,29 +58,29 @@ final class ExpectedCompartments {
     }
   }
 
-  /// Whether a policy is named that is not there.
+  /// Whether the NodeWright refers to a DeploymentPolicy that does not exist.
   boolean unknown() {
     return unknown;
   }
 
-  /// All, the one for the rest among them.
+  /// All compartment names, including the default one.
   List<String> names() {
     return java.util.stream.Stream.concat(
             java.util.stream.Stream.of(DEFAULT), named.keySet().stream())
         .toList();
   }
 
-  /// The compartment of a node in scope.
+  /// The compartment of a selected node.
   String of(String node) {
     return homes.getOrDefault(node, DEFAULT);
   }
 
-  /// Whether it remembers no batches, and so never stops.
+  /// Whether the compartment has no strategy. It then tracks no batches and never stops.
   boolean withoutStrategy(String compartment) {
     return policy.isPresent() && strategy(compartment) == null;
   }
 
-  /// Whether nothing limits how many nodes run, so that nobody waits for a batch to end.
+  /// Whether all nodes may run at once, so that none waits for a batch to finish.
   boolean allAtOnce(int population) {
     return policy.isEmpty() && ceiling(DEFAULT, population) >= population;
   }
@@ -100,10 +100,10 @@ final class ExpectedCompartments {
     return threshold == null ? 0 : threshold;
   }
 
-  /// Most nodes that a batch may have that is admitted now.
+  /// The largest batch that may be admitted now.
   ///
-  /// @param population nodes of the compartment
-  /// @param unprocessed those of them that are certainly neither complete nor failed
+  /// @param population the number of nodes in the compartment
+  /// @param unprocessed how many of them are certainly neither complete nor failed
   int size(String compartment, int population, int unprocessed) {
     PolicyStrategy strategy = strategy(compartment);
     if (strategy == null) {
@@ -170,7 +170,7 @@ final class ExpectedCompartments {
     }
   }
 
-  /// A member of a batch stays until the batch has ended, whatever its labels become.
+  /// A batch member keeps its compartment until the batch ends, even if it is relabelled.
   private Optional<String> batchOf(String node) {
     return decidedOn.getStatus() == null
         ? Optional.empty()
@@ -186,7 +186,7 @@ final class ExpectedCompartments {
             .findFirst();
   }
 
-  /// Scenarios select by equal labels alone.
+  /// Scenarios use only `matchLabels`.
   private static boolean matches(Compartment compartment, Node node) {
     LabelSelector selector = compartment.selector();
     return selector != null

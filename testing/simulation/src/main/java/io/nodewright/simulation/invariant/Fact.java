@@ -1,31 +1,31 @@
 package io.nodewright.simulation.invariant;
 
-/// Something that is true of the stored world, or not. Names that do not matter are empty.
+/// A condition of the cluster state whose history [ClusterState] tracks. Names that do not apply to
+/// it are empty.
 record Fact(What what, String nodeWright, String name, String node) {
 
-  /// What is true.
   enum What {
-    /// The NodeWright has the annotation `pause`.
+    /// The NodeWright has the `pause` annotation.
     PAUSED,
-    /// It has the annotation `disable`.
+    /// The NodeWright has the `disable` annotation.
     DISABLED,
     /// The node has the ignore label.
     IGNORED,
-    /// The node has a taint that nobody tolerates.
+    /// The node has a taint that the operator does not tolerate by default.
     TAINTED,
-    /// The node has a taint of its lifecycle: not ready, or not reachable.
+    /// The node has the `not-ready` or `unreachable` taint.
     LOST,
-    /// The node is new and waits for its gate: it is in nobody's scope.
+    /// The node is new and awaits the runtime-required taint, so no NodeWright may work on it yet.
     HELD_OUT,
-    /// The node's record for the NodeWright cannot be read.
+    /// The node's state annotation for the NodeWright is unreadable.
     UNREADABLE,
     /// The NodeWright selects the node, and the node is not complete for it.
     INCOMPLETE,
-    /// The NodeWright selects the node, and later ones wait for it there.
+    /// The NodeWright selects the node, and later NodeWrights must wait for it there.
     HOLDS_BACK,
     /// The package is not done on the node.
     NOT_DONE,
-    /// Somebody else's object has that name.
+    /// An unrelated Job has the name that one of the operator's Jobs needs.
     TAKEN
   }
 

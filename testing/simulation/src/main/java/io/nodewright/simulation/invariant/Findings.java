@@ -7,39 +7,38 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What invariants found in a run: how often each had something to check, and what was wrong.
+/// The invariant results of a run: how often each was checked, and the violations.
 public final class Findings {
 
   private final SortedMap<String, Long> checked = new TreeMap<>();
   private final List<Violation> violations = new ArrayList<>();
 
-  /// An invariant had something to check.
+  /// Counts one check of the invariant.
   public void checked(String id) {
     checked.merge(id, 1L, Long::sum);
   }
 
-  /// An invariant does not hold.
+  /// Records a violation.
   ///
-  /// @param sentence what was seen, with names and values
+  /// @param sentence what was observed, with names and values
   public void violated(String id, Instant at, String sentence) {
     violations.add(new Violation(id, at, sentence));
   }
 
-  /// How often each invariant had something to check.
+  /// The number of checks by invariant id.
   public SortedMap<String, Long> checked() {
     return Collections.unmodifiableSortedMap(checked);
   }
 
-  /// Whether anything was wrong.
+  /// Whether any invariant was violated.
   public boolean broken() {
     return !violations.isEmpty();
   }
 
-  /// What was wrong, in order.
+  /// The violations, in the order in which they were found.
   public List<Violation> violations() {
     return Collections.unmodifiableList(violations);
   }
 
-  /// An invariant that does not hold.
   public record Violation(String id, Instant at, String sentence) {}
 }

@@ -153,7 +153,7 @@ final class FirstNode implements Invariant {
     if (change.before() instanceof NodeWright before
         && change.after() instanceof NodeWright after
         && !Objects.equals(before.getStatus(), after.getStatus())) {
-      return; // a status is only a report
+      return; // status writes cannot affect the order
     }
     lastUserChange = moment.at();
     packages.forEach(

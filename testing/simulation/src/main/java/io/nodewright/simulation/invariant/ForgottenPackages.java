@@ -28,8 +28,8 @@ final class ForgottenPackages {
   private final Set<OnNode> reinstalling = new HashSet<>();
   private final Map<OnNode, Instant> reinstalled = new HashMap<>();
 
-  /// Since when the operator must know what happened to the package on that host: [Instant#MIN] if
-  /// always, and [Instant#MAX] while it is forgotten.
+  /// Since when the operator must know the package's history on that host: [Instant#MIN] if always,
+  /// and [Instant#MAX] while it is forgotten.
   Instant knownSince(String node, Installation installation) {
     OnNode key = new OnNode(node, installation);
     return forgotten.contains(key) ? Instant.MAX : reinstalled.getOrDefault(key, Instant.MIN);

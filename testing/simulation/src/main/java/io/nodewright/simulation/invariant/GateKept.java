@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// V-taint: the runtime-required taint goes only when every NodeWright with `runtimeRequired` that
-/// selects the node, disabled ones aside, is complete there, and is neither paused nor being
-/// deleted; it comes only to a node that is new, or was rebooted and is worked on again, with its
-/// mark; and a new node carries nothing else of ours before it.
+/// V-taint: the runtime-required taint is removed only when every enabled `runtimeRequired`
+/// NodeWright that selects the node is complete there, and is neither paused nor being deleted. It
+/// is added, with the auto-taint annotation, only to a new node or to a rebooted one whose packages
+/// are reapplied. A new node gets the taint before any other annotation of the operator.
 final class GateKept implements Invariant {
 
   private final boolean reapplyOnReboot;
@@ -76,14 +76,15 @@ final class GateKept implements Invariant {
     }
   }
 
-  /// Who should have kept the gate shut, as the decision had to know; empty when nobody.
+  /// Why the taint should have stayed, given what the decision must have seen; empty if it could be
+  /// removed.
   private Optional<String> keptBy(Moment moment, Node node) {
     String name = node.getMetadata().getName();
     if (!moment.knewLatest("Node", name)) {
       return Optional.empty();
     }
     boolean unsure = moment.mayBeUnknown(moment.state().nodeWrightWent());
-    // A taint that the operator added goes with the last NodeWright that needs it.
+    // A taint that the operator added is removed with the last NodeWright that needs it.
     boolean ours =
         NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.OWN_TAINT);
     boolean asked = false;
@@ -148,7 +149,7 @@ final class GateKept implements Invariant {
         : Optional.of("it is not new, and nobody works on it anew");
   }
 
-  /// Whether the node has another boot than the one that the NodeWright handled last.
+  /// Whether the node has rebooted under `REAPPLY_ON_REBOOT` since the NodeWright last handled it.
   private boolean rebootOpen(Moment moment, NodeWrightView by, Node node) {
     return reapplyOnReboot && ClusterState.rebootUnhandled(by, node);
   }

@@ -6,13 +6,13 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.Objects;
 
-/// LX16: `observedGeneration` moves only while the status is `complete`, and never past the
-/// generation.
+/// V-generation: `observedGeneration` changes only while the status is `complete`, and never
+/// exceeds the generation.
 final class GenerationOfComplete implements Invariant {
 
   @Override
   public String id() {
-    return "LX16";
+    return "V-generation";
   }
 
   @Override

@@ -23,7 +23,7 @@ final class HealthIsPartOfWork implements Invariant {
   private final Maintenance maintenance;
   private final ExemptNodes exempt;
 
-  /// By node, the UIDs of the NodeWrights that interrupted it while it failed.
+  /// By node, the UIDs of the NodeWrights that interrupted it while it was failing its check.
   private final Map<String, Set<String>> failing = new HashMap<>();
 
   HealthIsPartOfWork(Maintenance maintenance, ExemptNodes exempt) {

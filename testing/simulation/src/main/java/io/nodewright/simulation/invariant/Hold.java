@@ -9,8 +9,8 @@ import io.nodewright.simulation.server.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/// V-hold: no Job is created on an ignored node, nor for a paused or disabled NodeWright; none is
-/// resumed while its NodeWright is paused, and no Pod is made to leave its node.
+/// V-hold: no Job is created and no Pod is evicted on an ignored node, or for a paused or disabled
+/// NodeWright. No Job is resumed while its NodeWright is paused.
 final class Hold implements Invariant {
 
   @Override
@@ -54,7 +54,7 @@ final class Hold implements Invariant {
     }
   }
 
-  /// Nobody is asked to leave a node.
+  /// Checks the eviction of a workload Pod.
   private void pod(Moment moment, Change<?> change, Findings findings) {
     Optional<String> nodeWright = Writer.nodeWright(change.who());
     if (nodeWright.isEmpty()

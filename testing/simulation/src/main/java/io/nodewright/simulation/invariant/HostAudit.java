@@ -18,8 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Compares what is on a host, and in effect there, with a spec. Nothing that the operator recorded
-/// can make a host pass.
+/// Compares a host's files, and what is in effect on it, with a spec. The operator's own records
+/// play no part.
 final class HostAudit {
 
   private final ClusterState state;
@@ -55,7 +55,7 @@ final class HostAudit {
     forgotten.ran(node, what, run);
   }
 
-  /// Every way in which the host differs from the NodeWright's spec.
+  /// Describes every way in which the host differs from the NodeWright's spec.
   List<String> differences(NodeWrightView view, Node node) {
     List<String> found = new ArrayList<>();
     for (OnHost each : packages(view, node)) {
@@ -77,8 +77,8 @@ final class HostAudit {
         .toList();
   }
 
-  /// What each spec governs on each host. A key includes the spec, so that runs which end with
-  /// different specs have no key in common there.
+  /// The state of each package on each host, for comparing runs. Each key includes the spec, so
+  /// runs that end with different specs share no key for that package.
   SortedMap<String, String> governedState() {
     SortedMap<String, String> facts = new TreeMap<>();
     for (NodeWrightView view : state.nodeWrights().values()) {
@@ -190,7 +190,7 @@ final class HostAudit {
       return host.installed(installation());
     }
 
-    /// What the package's own interrupt last put into effect.
+    /// The files that the package's own interrupt last put into effect.
     List<Installed> running() {
       return spec.interrupt() instanceof Interrupt.Of own
           ? host.inEffect(installation(), own)

@@ -6,9 +6,9 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// V-running: when a NodeWright becomes Ready, and when a run has settled, every selected host has
-/// the spec's files and has had each interrupt that their changes declare. When a deleted
-/// NodeWright goes, its packages that can be uninstalled are gone from the hosts (V-delete).
+/// V-running: when a NodeWright becomes Ready, and when a run has converged, every selected host
+/// has the spec's files and has had each interrupt that their changes declare. When a NodeWright's
+/// deletion finishes, its packages that can be uninstalled are gone from the hosts (V-delete).
 final class HostsRunTheSpec implements Invariant {
 
   private final HostAudit audit;

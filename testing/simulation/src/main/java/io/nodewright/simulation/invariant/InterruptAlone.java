@@ -3,12 +3,13 @@ package io.nodewright.simulation.invariant;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.simulation.server.Change;
 
-/// LX5: an interrupt Job that is not over is the only Job of the product that may work on its node.
+/// V-exclusive: while an interrupt Job is active, no other Job of the operator is active on its
+/// node.
 final class InterruptAlone implements Invariant {
 
   @Override
   public String id() {
-    return "LX5";
+    return "V-exclusive";
   }
 
   @Override

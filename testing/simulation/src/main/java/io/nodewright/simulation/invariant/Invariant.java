@@ -6,26 +6,27 @@ import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.Change;
 import java.time.Instant;
 
-/// One rule that holds in every run. Looks at each stored change and each run of a stage, before
-/// they are part of the [ClusterState].
+/// A rule that must hold in every run. It sees each stored change before that is applied to the
+/// [ClusterState].
 interface Invariant {
 
   /// The id under which violations are reported.
   String id();
 
-  /// A change was stored.
+  /// Called for each change that the API server stores.
   default void changed(Moment moment, Change<?> change, Findings findings) {}
 
-  /// Something happened in a run of a stage on a host.
+  /// Called when a stage starts, finishes its work or passes its checks on a host.
   default void ran(
       Moment moment, String node, Host.Moment what, Host.StageRun run, Findings findings) {}
 
-  /// A reconcile decided.
+  /// Called with the decision of each reconcile.
   default void decided(Instant at, Decision decision, Findings findings) {}
 
-  /// A user action succeeded. Its writes have already been reported.
+  /// Called after a user action has succeeded and its writes have been reported.
   default void acted(Moment moment, UserAction action) {}
 
-  /// The run has converged and stayed quiet.
+  /// Called at the end of a run, once the cluster has converged and the operator has stopped
+  /// writing.
   default void settled(Moment moment, Findings findings) {}
 }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 
-/// All invariants of a run. Those about what only a whole run shows are with it: V-live, V-quiet,
-/// V-crash, V-isolation, V-status.
+/// Runs all per-step invariants. Those that concern a whole run are in the `run` package: V-live,
+/// V-quiet, V-crash, V-isolation and V-status.
 public final class Invariants {
 
   private final EventQueue queue;
@@ -29,7 +29,6 @@ public final class Invariants {
   private final Findings findings;
   private final List<Invariant> all;
 
-  /// @param origin tells when writes were decided
   public Invariants(
       Scenario scenario,
       EventQueue queue,
@@ -96,12 +95,11 @@ public final class Invariants {
             new GenerationOfComplete());
   }
 
-  /// What is stored.
   public ClusterState state() {
     return state;
   }
 
-  /// A change was stored: it is checked, and then part of the cluster state.
+  /// Checks a stored change, and then applies it to the cluster state.
   public void changed(Change<?> change) {
     Moment moment = moment();
     exempt.observe(moment, change);
@@ -110,31 +108,31 @@ public final class Invariants {
     audit.applied(change);
   }
 
-  /// Something happened in a run of a stage.
+  /// Checks a stage's progress on a host.
   public void ran(String node, Host.Moment what, Host.StageRun run) {
     Moment moment = moment();
     all.forEach(each -> each.ran(moment, node, what, run, findings));
     audit.ran(node, what, run);
   }
 
-  /// A user action succeeded.
+  /// Reports a successful user action to the invariants.
   public void acted(UserAction action) {
     Moment moment = moment();
     all.forEach(each -> each.acted(moment, action));
   }
 
-  /// The run has converged and stayed quiet.
+  /// Runs the final checks, once the cluster has converged and the operator has stopped writing.
   public void settled() {
     Moment moment = new Moment(queue.now(), state, queue.now(), lag, asked);
     all.forEach(each -> each.settled(moment, findings));
   }
 
-  /// What is on the hosts and in effect there, for each package that a spec governs.
+  /// The installed and loaded files on each host, for each package in a spec.
   public SortedMap<String, String> hosts() {
     return audit.governedState();
   }
 
-  /// A reconcile decided.
+  /// Checks the decision of a reconcile.
   public void decided(Instant at, Decision decision) {
     all.forEach(each -> each.decided(at, decision, findings));
   }

@@ -6,12 +6,12 @@ import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 
-/// How late what the operator sees may be in a run, by its disturbances.
+/// Upper bounds on how stale the operator's view can be, derived from a scenario's disturbances.
 final class Lag {
 
   private static final Duration ALWAYS = Duration.ofMillis(500);
 
-  /// Of a request that is made again until there is an answer.
+  /// The time for the retry that succeeds after a fault has ended.
   private static final Duration ONE_REQUEST = Duration.ofSeconds(5);
 
   private Lag() {}
@@ -22,8 +22,8 @@ final class Lag {
         .reduce(ALWAYS, (one, other) -> one.compareTo(other) > 0 ? one : other);
   }
 
-  /// How late the operator may learn what it has to ask for, since it believes no watch: that an
-  /// unfinished Job is gone.
+  /// How late the operator may learn that an unfinished Job is gone. It confirms that with a live
+  /// read, so request faults add to the watch delay.
   static Duration asked(Scenario scenario) {
     Duration latest = of(scenario);
     for (Disturbance disturbance : scenario.disturbances()) {
@@ -39,7 +39,7 @@ final class Lag {
     return lag.equals(ALWAYS);
   }
 
-  /// How far the operator's clock may be off.
+  /// The largest skew of the operator's clock.
   static Duration clock(Scenario scenario) {
     Duration most = Duration.ZERO;
     for (Disturbance disturbance : scenario.disturbances()) {

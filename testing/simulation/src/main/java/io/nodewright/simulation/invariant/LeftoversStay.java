@@ -8,8 +8,9 @@ import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// LX10: the record of a package or version that is not in the spec stays until another version
-/// supersedes it or it is uninstalled. Recording the result of its last Job is no change.
+/// V-leftover: the record of a package or version that is no longer in the spec is unchanged until
+/// another version supersedes it or it is uninstalled. The result of its last Job may still be
+/// recorded.
 final class LeftoversStay implements Invariant {
 
   private final boolean reapplyOnReboot;
@@ -20,7 +21,7 @@ final class LeftoversStay implements Invariant {
 
   @Override
   public String id() {
-    return "LX10";
+    return "V-leftover";
   }
 
   @Override
@@ -43,7 +44,7 @@ final class LeftoversStay implements Invariant {
     }
   }
 
-  /// A reboot takes the whole record away, leftovers included.
+  /// Under `REAPPLY_ON_REBOOT`, a reboot clears all of the node's records.
   private static boolean removedByReboot(NodeWrightView nodeWright, EntryChange entry) {
     return entry.removed() && ClusterState.rebootUnhandled(nodeWright, entry.node());
   }

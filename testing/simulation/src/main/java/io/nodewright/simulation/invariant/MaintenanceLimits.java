@@ -22,7 +22,7 @@ import java.util.TreeSet;
 /// the operator's slots. A node that is soaking, unhealthy, departing or deleted in mid-work counts
 /// as unavailable.
 final class MaintenanceLimits implements Invariant {
-  /// Less than the operator keeps the slot of a deleted node, whatever its clock says.
+  /// How long a deleted node's slot is certainly kept, allowing for the operator's clock skew.
   private static final Duration KEPT = Duration.ofMinutes(5);
 
   private final Maintenance maintenance;
@@ -35,7 +35,7 @@ final class MaintenanceLimits implements Invariant {
 
   private record Vanished(String zone, Instant at) {}
 
-  /// When someone else last changed what matters here about each node.
+  /// When a client other than the operator last changed each node's availability.
   private final Map<String, Instant> foreignChanges = new HashMap<>();
 
   MaintenanceLimits(Scenario scenario, Windows windows, ExemptNodes exempt) {
@@ -65,7 +65,7 @@ final class MaintenanceLimits implements Invariant {
       vanish(moment, gone);
     }
     if (change.kind() == Kind.MAINTENANCE_POLICY && !Moment.byOperator(change)) {
-      // Without its Node, a slot is lost with the status.
+      // The slot of a deleted Node is recorded only in the status, which a user may have erased.
       vanished.clear();
     }
     if (!(change.after() instanceof Node stored)) {

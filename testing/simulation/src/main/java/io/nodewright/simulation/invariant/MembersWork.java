@@ -3,8 +3,8 @@ package io.nodewright.simulation.invariant;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// V-budget, the second half: a package begins only on a node whose membership is stored, for what
-/// is not stored is not counted by the process that leads next.
+/// V-budget: a package starts only on a node whose batch membership is already stored. Otherwise
+/// the next leader would not count that node.
 final class MembersWork implements Invariant {
 
   @Override

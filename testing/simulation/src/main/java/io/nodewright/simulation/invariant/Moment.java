@@ -8,38 +8,36 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A moment of a run as invariants see it.
+/// The context in which an invariant is checked, including what the operator could have known.
 ///
-/// @param at now
-/// @param state what is stored, without the change that is checked
-/// @param decidedAt when the write that is checked was decided
-/// @param lag how late watches of this run may be
-/// @param asked how late the operator may know what it has to ask for
+/// @param at the current virtual time
+/// @param state the stored objects, without the change being checked
+/// @param decidedAt when the operator decided on the write being checked
+/// @param lag the longest watch delay in this run
 record Moment(Instant at, ClusterState state, Instant decidedAt, Duration lag, Duration asked) {
 
-  /// Whether a fact had been true for so long that the decision should have known it.
+  /// Whether the fact has been true for so long that the decision must have seen it.
   boolean known(Fact fact) {
     return state.since(fact).filter(since -> !since.isAfter(decidedAt.minus(lag))).isPresent();
   }
 
-  /// Whether the decision may have seen a fact as true.
+  /// Whether the decision may have seen the fact as true.
   boolean possible(Fact fact) {
     return state.since(fact).isPresent() || mayBeUnknown(state.ceased(fact));
   }
 
-  /// Whether what came about then may be unknown to the decision.
+  /// Whether something that happened at that time may have been unknown to the decision.
   boolean mayBeUnknown(Instant then) {
     return !then.isBefore(decidedAt.minus(lag));
   }
 
-  /// Whether the decision may have seen an unfinished Job of the NodeWright on the node: one that
-  /// watches show no more is kept until an answer says that it is gone.
+  /// Whether the decision may have seen an unfinished Job of the NodeWright on the node. The
+  /// operator caches a deleted Job until a live read confirms that it is gone.
   boolean mayHaveWorked(String nodeWright, String node) {
     return !state.workedUntil(nodeWright, node).isBefore(decidedAt.minus(asked));
   }
 
-  /// Whether nobody but operators touched an object for so long that the decision should have known
-  /// its present form.
+  /// Whether the decision must have seen the object's latest change by another client.
   boolean knewLatest(String kind, String name) {
     return !mayBeUnknown(state.lastTouched(kind, name));
   }
@@ -48,14 +46,14 @@ record Moment(Instant at, ClusterState state, Instant decidedAt, Duration lag, D
     return Writer.isOperator(change.who());
   }
 
-  /// The Job of ours that the change creates; empty for any other change.
+  /// The operator's Job that the change creates; empty for any other change.
   Optional<JobFacts> createdJob(Change<?> change) {
     return change.before() == null && change.after() instanceof Job created
         ? state.views().job(created)
         : Optional.empty();
   }
 
-  /// The Job that a change lets work: it is created, or not suspended any more.
+  /// The operator's Job that the change creates or resumes.
   Optional<JobFacts> releasedJob(Change<?> change) {
     if (change.before() instanceof Job before && change.after() instanceof Job after) {
       boolean was = state.views().job(before).filter(JobFacts::suspended).isPresent();

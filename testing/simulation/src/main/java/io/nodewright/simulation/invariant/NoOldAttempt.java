@@ -11,8 +11,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// V-once, on attempts: when a Job is created, no Pod may still run of a Job of that name that an
-/// operator deleted. Two attempts of a stage would work on one host.
+/// V-once: a Job is not re-created while a Pod of its predecessor, which the operator deleted, may
+/// still run. Two attempts of a stage would then run on one host.
 final class NoOldAttempt implements Invariant {
 
   private static final Set<String> OVER = Set.of("Succeeded", "Failed");

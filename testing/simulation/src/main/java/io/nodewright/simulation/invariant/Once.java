@@ -22,9 +22,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/// V-once, the second half: a stage that ran to its end on a host, with its Job complete, runs
-/// there again only for a cause: another spec of the package, other config, a person's hand on the
-/// record or on the Job before it was recorded, or a reboot where that is asked for.
+/// V-once: a stage that has completed on a host runs there again only for a reason. The reasons are
+/// a changed package spec or config, a user's edit of the node's state or of a Job that is not yet
+/// recorded, and a reboot under `REAPPLY_ON_REBOOT`.
 final class Once implements Invariant {
 
   private final boolean reapplyOnReboot;
@@ -124,7 +124,8 @@ final class Once implements Invariant {
     }
     boolean deleted =
         change.after() == null || change.after().getMetadata().getDeletionTimestamp() != null;
-    // Who deletes a Job that is not recorded, or takes its mark, makes its stage run again.
+    // Deleting a Job before it is recorded, or removing its `state-recorded` annotation, reruns its
+    // stage.
     if (!Moment.byOperator(change) && change.before() instanceof Job before) {
       boolean hadMark =
           NullDefaults.map(before.getMetadata().getAnnotations()).containsKey(Keys.STATE_RECORDED);
@@ -171,8 +172,8 @@ final class Once implements Invariant {
     }
   }
 
-  /// Whether the package was put on the host since: what follows `apply` and `upgrade` runs after
-  /// each of them. A version that was put there before another one is put there again.
+  /// Whether `apply` or `upgrade` of this version has run since then. The later stages must run
+  /// again after either.
   private boolean putOnHostSince(Instant when, Run key) {
     List<String> first = List.of(Stage.APPLY.word(), Stage.UPGRADE.word());
     return !first.contains(key.stage)
@@ -203,10 +204,10 @@ final class Once implements Invariant {
     return "job " + job;
   }
 
-  /// A run that came to its end.
+  /// A stage run that passed its checks.
   ///
-  /// @param knew all that happened up to then was known when its Job was created: no cause to run
-  ///   again
+  /// @param knew the operator had seen everything before this time when it created the Job, so
+  ///   earlier changes justify no rerun
   private record Ended(Host.StageRun run, Instant knew) {}
 
   private record Run(String node, String nodeWrightUid, String ref, String stage) {}

@@ -7,12 +7,13 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// One leader: a process whose lease ran out decides no write that is stored. What it had decided
-/// before may still land, and its fence may be as late as the run says.
+/// one-leader: a process whose lease has expired decides on no further write. Writes that it
+/// decided on earlier may still arrive, and it may notice the expiry as late as the scenario
+/// allows.
 final class OneLeader implements Invariant {
 
-  /// The first stored write of each process, by its number: that is the order in which they lead,
-  /// also where the first write of one lands after that of its follower.
+  /// The time of each process's first stored write, by process number. Processes lead in that
+  /// order, even if their first writes arrive out of order.
   private final NavigableMap<Integer, Instant> reigns = new TreeMap<>();
 
   @Override

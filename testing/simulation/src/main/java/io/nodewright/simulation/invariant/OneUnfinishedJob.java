@@ -8,16 +8,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// LX4 and the first half of V-once: at most one unfinished Job for a NodeWright, a package and a
-/// node. What a process had sent when it stood still may land after the next leader began: no
-/// precondition of a create can tell.
+/// V-one-job: a NodeWright has at most one unfinished Job for each package and node. A create that
+/// a frozen leader had already sent is exempt, because no precondition can reject it.
 final class OneUnfinishedJob implements Invariant {
 
   private final Map<String, Created> creators = new HashMap<>();
 
   @Override
   public String id() {
-    return "LX4";
+    return "V-one-job";
   }
 
   @Override

@@ -12,9 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// V-order: on a node no stage of a NodeWright begins while an earlier one is paused there, or is
-/// neither complete nor disabled; `sequencing: all` holds for all nodes. One that is being deleted
-/// holds where it has something to uninstall: elsewhere it never becomes complete any more.
+/// V-order: no stage starts on a node while an earlier NodeWright is paused there, or is neither
+/// complete nor disabled. With `sequencing: all`, the earlier one must be complete on all its
+/// nodes. A NodeWright that is being deleted blocks others only where it has something to
+/// uninstall, since it never completes elsewhere.
 final class Order implements Invariant {
 
   @Override
@@ -36,8 +37,8 @@ final class Order implements Invariant {
     }
   }
 
-  /// The interrupt of an uninstall begins with its Job: what is recorded before is the uninstall's
-  /// end.
+  /// An uninstall's interrupt starts with its Job. The record before that only marks the end of the
+  /// uninstall.
   private void interrupt(Moment moment, Job created, Findings findings) {
     moment
         .state()
@@ -66,8 +67,8 @@ final class Order implements Invariant {
         .forEach(why -> findings.violated(id(), moment.at(), what + " begins, though " + why));
   }
 
-  /// Whether an earlier NodeWright may have held the subject on a node, as the decision saw it: one
-  /// that holds it now, or did so a moment ago, or was edited or gone a moment ago.
+  /// Whether the decision may have seen `subject` as blocked on the node by an earlier NodeWright,
+  /// including one that has just finished, changed or been deleted.
   static boolean maybeClosed(Moment moment, NodeWrightView subject, Node node) {
     ClusterState state = moment.state();
     return moment.mayBeUnknown(state.nodeWrightWent())
@@ -112,7 +113,7 @@ final class Order implements Invariant {
     if (other.disabled()) {
       return Optional.empty();
     }
-    // A held config edit waits for other nodes, as a barrier does.
+    // A deferred config edit waits for other nodes, as a `sequencing: all` barrier does.
     boolean passesEdits = passesBarriers(moment, subject, node) && !other.deleting();
     return waitsFor(moment, other, subject, node)
         .filter(name -> moment.known(Fact.holdsBack(other.name(), name)))
@@ -130,14 +131,14 @@ final class Order implements Invariant {
         .filter(name -> moment.knewLatest("Node", name));
   }
 
-  /// Work that has begun under a MaintenancePolicy waits for no other node, which may need its
-  /// slot.
+  /// Under a MaintenancePolicy, work that has started on a node does not wait for other nodes,
+  /// because they may need its slot.
   static boolean passesBarriers(Moment moment, NodeWrightView subject, Node node) {
     return !moment.state().server().list(Kind.MAINTENANCE_POLICY).isEmpty()
         && moment.state().begun().on(subject.name(), node);
   }
 
-  /// Names of the nodes on which another NodeWright holds the subject back from this node.
+  /// The nodes on which `other` must be complete before `subject` may start on this node.
   private static Stream<String> held(
       Moment moment, NodeWrightView other, NodeWrightView subject, Node node) {
     boolean barrier =

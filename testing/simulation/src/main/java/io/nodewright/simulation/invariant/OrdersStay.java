@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// A node keeps its `SKYHOOK_NODE_ORDER` for a whole rollout, no other node has the same, and its
-/// Jobs get that number. [FirstNode] checks who gets 0.
+/// node-order: a node keeps its `SKYHOOK_NODE_ORDER` for a whole rollout, no other node has the
+/// same, and its Jobs get that number. [FirstNode] checks which node gets 0.
 final class OrdersStay implements Invariant {
 
-  /// One number of one rollout.
+  /// One order number in one rollout of a package.
   private record Place(Installation installation, NodeOrder order) {}
 
-  /// The write that gave a place to a node.
+  /// The write that assigned an order number to a node.
   private record Holder(String node, String process, Instant at) {}
 
   private final Map<Place, Holder> holders = new HashMap<>();

@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// LX13: a write for one NodeWright touches no key of another, nor a key of anybody else, on a
-/// node.
+/// V-own-keys: a Node write for one NodeWright changes only that NodeWright's labels and
+/// annotations, and the operator's shared ones.
 final class OthersKeys implements Invariant {
 
   @Override
   public String id() {
-    return "LX13";
+    return "V-own-keys";
   }
 
   @Override
@@ -56,7 +56,8 @@ final class OthersKeys implements Invariant {
     }
   }
 
-  /// The cordon is ours to set, who may lift it is LX14; so are the gates, which V-taint checks.
+  /// The Node's spec without the cordon and the runtime-required taint, which V-uncordon and
+  /// V-taint check.
   private static @Nullable NodeSpec ofOthers(Node node) {
     if (node.getSpec() == null) {
       return null;
@@ -68,7 +69,7 @@ final class OthersKeys implements Invariant {
     return spec;
   }
 
-  /// Keys that belong to the node and to no NodeWright.
+  /// Whether the operator sets this key for the node as a whole, not for one NodeWright.
   private static boolean shared(String key) {
     return List.of(
                 Keys.NODE_STATUS, Keys.BOOTSTRAPPED, Keys.BOOTSTRAPPED_AT, Keys.OPERATOR_FALLBACK)

@@ -8,22 +8,25 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Divides the Jobs of one package into rollouts, and remembers who had order 0 in the current one.
+/// Divides the Jobs of one package into rollouts, and remembers which node had order 0 in the
+/// current one.
 ///
-/// A rollout certainly begins when a node starts another version than the one last started, and
-/// after a reset. It may have begun when the spec's version changed or all records went, because
-/// Jobs do not show everything that the operator started. A second 0 is then a new rollout.
+/// A rollout certainly begins when a node starts a different version from the one last started, and
+/// after a reset. It may have begun when the spec's version changed or all records were removed,
+/// because Jobs do not show everything that the operator started. A second 0 then means a new
+/// rollout.
 final class PackageRollouts {
 
   /// The creation of a Job.
   ///
-  /// @param knew the operator had seen everything before this time when it decided
+  /// @param knew the operator had seen every change before this time when it decided to create the
+  ///   Job
   record Start(String node, String version, int order, Instant at, Instant knew) {}
 
   /// The version of each node's last `apply` or `upgrade` Job.
   private final Map<String, String> versionOn = new HashMap<>();
 
-  /// Versions that had a Job with 0 which belongs to no rollout for certain.
+  /// Versions for which a Job had order 0 but could not be attributed to a rollout.
   private final Set<String> unattributedZero = new HashSet<>();
 
   private final Set<String> members = new HashSet<>();
@@ -38,7 +41,7 @@ final class PackageRollouts {
     return members;
   }
 
-  /// The rollout's first Job, as long as no node has had 0.
+  /// The rollout's first Job, as long as no node has had order 0.
   Optional<Start> waitingForZero() {
     return zero == null && !zeroExcused ? Optional.ofNullable(first) : Optional.empty();
   }
@@ -55,7 +58,8 @@ final class PackageRollouts {
     unattributedZero.clear();
   }
 
-  /// A re-created NodeWright continues the versions that nodes already have, whose 0 was spent.
+  /// A re-created NodeWright continues the versions that nodes already have, whose order 0 is
+  /// already used.
   void inherit() {
     unattributedZero.addAll(versionOn.values());
   }
@@ -69,7 +73,8 @@ final class PackageRollouts {
     mayRestart(at);
   }
 
-  /// An `apply` or `upgrade` Job of the spec's version. Returns the other node that had its 0.
+  /// Records an `apply` or `upgrade` Job of the spec's version. If it has order 0, returns any
+  /// other node that had 0 in the same rollout.
   Optional<String> installs(Start job) {
     if (!reset.isBefore(job.knew())) {
       return unattributed(job);
@@ -85,7 +90,8 @@ final class PackageRollouts {
     return claim(job);
   }
 
-  /// Any other Job. A node that started in an earlier rollout may still have its old number.
+  /// Like [#installs], for any other Job. A node that started in an earlier rollout may still have
+  /// its old order.
   Optional<String> continues(Start job) {
     boolean member =
         first != null && first.version().equals(job.version()) && members.contains(job.node());

@@ -54,7 +54,7 @@ final class PendingConfigHolds implements Invariant {
 
   private void begins(Moment moment, EntryChange entry, Findings findings) {
     NodeWrightView subject = moment.state().nodeWrights().get(entry.nodeWright());
-    // A held edit waits for other nodes, as a barrier does.
+    // A deferred config edit waits for other nodes, as a `sequencing: all` barrier does.
     if (subject == null || Order.passesBarriers(moment, subject, entry.node())) {
       return;
     }

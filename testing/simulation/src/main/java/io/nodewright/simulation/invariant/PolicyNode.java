@@ -7,7 +7,7 @@ import io.nodewright.simulation.scenario.Maintenance;
 import io.nodewright.simulation.scenario.UserAction;
 import java.util.Map;
 
-/// What the invariants of MaintenancePolicies read from a Node.
+/// The properties of a Node that the MaintenancePolicy invariants need.
 record PolicyNode(
     String zone,
     boolean ready,

@@ -10,16 +10,16 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/// LX3: when an interrupt Job is created, or goes on after a pause, its node is cordoned, and no
-/// Pod is left there that has to go or is protected, terminating ones included. A Pod that came
-/// later than watches could show is forgiven.
+/// V-drained: when an interrupt Job is created or resumed, its node is cordoned and has no
+/// evictable or protected Pod, not even a terminating one. Pods too new for the operator to have
+/// seen are exempt.
 final class QuietBeforeInterrupt implements Invariant {
 
   private final Map<String, Instant> there = new HashMap<>();
 
   @Override
   public String id() {
-    return "LX3";
+    return "V-drained";
   }
 
   @Override

@@ -20,8 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// LW2, read your writes: no reconcile decides on a version of a node that is older than its
-/// process's last write to it, answered or not. Checked where one process is all that there is.
+/// V-stale: no reconcile decides on a version of a Node that is older than the process's last write
+/// to it, even if the response was lost. Checked only in runs with a single operator process.
 final class ReadsItsWrites implements Invariant {
 
   private final boolean oneProcess;
@@ -34,7 +34,7 @@ final class ReadsItsWrites implements Invariant {
 
   @Override
   public String id() {
-    return "LW2";
+    return "V-stale";
   }
 
   @Override
@@ -87,7 +87,8 @@ final class ReadsItsWrites implements Invariant {
     }
   }
 
-  /// The slot allocator writes `unverified` beside the reconciles, as another process would.
+  /// Omits the `unverified` annotation, which the slot allocator writes independently of
+  /// reconciles.
   private static Map<String, String> reconciled(HasMetadata node) {
     Map<String, String> annotations =
         new HashMap<>(NullDefaults.map(node.getMetadata().getAnnotations()));

@@ -74,7 +74,7 @@ final class ReadyMeansDone implements Invariant {
     }
   }
 
-  /// Whether the operator cannot know the host's config, because a person wrote the record.
+  /// Whether the operator cannot know the host's config, because a user wrote the record.
   static boolean configUnknown(
       ClusterState state, NodeWrightView view, PackageSpec spec, Node node) {
     return state.vouched(view.name(), spec.ref(), node.getMetadata().getName());

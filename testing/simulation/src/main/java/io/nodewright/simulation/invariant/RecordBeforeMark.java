@@ -13,13 +13,13 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.Optional;
 
-/// LW4: what a Job came to is stored on the node before the Job is marked as recorded. A stage that
-/// is still open there when its complete Job gets the mark would never end.
+/// V-result-first: a Job's result is stored on the Node before the Job is marked as recorded.
+/// Otherwise the stage could remain in progress forever.
 final class RecordBeforeMark implements Invariant {
 
   @Override
   public String id() {
-    return "LW4";
+    return "V-result-first";
   }
 
   @Override

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Set;
 
 /// The nodes that were interrupted and uncordoned, and still use a slot of a MaintenancePolicy
-/// because they are soaking or unhealthy. It errs towards a slot being free.
+/// because they are soaking or unhealthy. When in doubt, it treats a slot as free.
 final class ReturnedNodes {
 
   /// A slot records its start in whole seconds.
   private static final Duration ROUNDING = Duration.ofSeconds(1);
 
-  /// Longer than the operator keeps the result of a health check.
+  /// Longer than the operator caches the result of a health check.
   private static final Duration RECHECK = Duration.ofSeconds(60);
 
   private final Duration skew;
@@ -40,7 +40,7 @@ final class ReturnedNodes {
     }
   }
 
-  /// The node was deleted, ignored or exempt, or may have left its policies.
+  /// Stops tracking a node that was deleted, ignored or exempt, or that may have left its policies.
   void release(String node) {
     interrupted.remove(node);
     returned.remove(node);
@@ -68,7 +68,8 @@ final class ReturnedNodes {
             && unhealthySince.getOrDefault(node, Instant.MAX).isBefore(since.minus(moment.lag())));
   }
 
-  /// A fix may reach an unhealthy node without further budget.
+  /// Whether the node is or recently was unhealthy. Work that may fix such a node needs no extra
+  /// budget.
   boolean mayBeUnhealthy(String node, Moment moment) {
     return unhealthySince.containsKey(node)
         || recovered.getOrDefault(node, Instant.MIN).isAfter(moment.decidedAt().minus(RECHECK));

@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// V-taint: a node on whose host an existing NodeWright has worked is never new again, whatever a
-/// reset removes from it. Only a reboot under `REAPPLY_ON_REBOOT` may bring its taint back.
+/// V-taint: once an existing NodeWright has worked on a host, its node is never auto-tainted as
+/// new, even after a reset. Only a reboot under `REAPPLY_ON_REBOOT` may bring the taint back.
 final class ServingNodesStay implements Invariant {
 
   private final boolean reapplyOnReboot;

@@ -6,8 +6,8 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 
-/// V-size: no write of an operator comes near what the API server takes: half of 256 KiB of
-/// annotations, and few kilobytes of status for each node.
+/// V-size: the operator's writes stay well below the API server's limits, with at most 128 KiB of
+/// annotations on a Node and 16 KiB in a condition's message.
 final class Size implements Invariant {
 
   private static final int ANNOTATIONS = 128 << 10;

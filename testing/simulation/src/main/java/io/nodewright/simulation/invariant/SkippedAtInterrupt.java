@@ -4,12 +4,12 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.server.Change;
 
-/// LX6: `skipped` is written at the stage `interrupt` alone.
+/// V-skipped: only the `interrupt` stage is ever recorded as `skipped`.
 final class SkippedAtInterrupt implements Invariant {
 
   @Override
   public String id() {
-    return "LX6";
+    return "V-skipped";
   }
 
   @Override

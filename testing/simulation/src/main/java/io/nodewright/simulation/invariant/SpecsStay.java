@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/// V-spec: what people write is theirs. An operator never changes a NodeWright's spec, its labels
-/// or its generation, no annotation but its own, and nothing at all of a policy.
+/// V-spec: the operator never changes what users write: a NodeWright's spec, labels, generation and
+/// annotations other than its own, or any part of a DeploymentPolicy.
 final class SpecsStay implements Invariant {
 
   @Override

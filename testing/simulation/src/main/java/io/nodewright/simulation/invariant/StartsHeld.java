@@ -3,14 +3,14 @@ package io.nodewright.simulation.invariant;
 import io.nodewright.simulation.server.Change;
 import java.util.List;
 
-/// LX9: no stage begins while paused, disabled, ignored, or with the record unreadable. What sends
-/// an entry back (a config change, a cancel) is no beginning, and neither is what a complete
-/// uninstall is recorded as where an interrupt follows: that begins with its Job.
+/// V-hold-stage: no stage starts while the NodeWright is paused or disabled, the node is ignored,
+/// or its state is unreadable. Moving a record back to an earlier stage does not count as a start,
+/// and neither does entering `uninstall-interrupt`.
 final class StartsHeld implements Invariant {
 
   @Override
   public String id() {
-    return "LX9";
+    return "V-hold-stage";
   }
 
   @Override

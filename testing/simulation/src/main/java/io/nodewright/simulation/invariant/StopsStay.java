@@ -18,10 +18,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// V-stop: a compartment stops only where its policy says so; a stopped one admits nobody and stays
-/// stopped until a person acts: by a reset, by another version of a package where that resets, by
-/// another policy, or by finishing what is left; and while one is stopped, the condition names it
-/// and how to go on.
+/// V-stop: a compartment stops only at its policy's failure threshold, and then admits no nodes. It
+/// stays stopped until a user resets it or changes the policy, or, with
+/// `resetBatchStateOnCompletion`, until a package version changes or the rollout completes.
+/// Meanwhile the `RolloutStopped` condition names the compartment and the command that resumes it.
 final class StopsStay implements Invariant {
 
   private static final String CONDITION = "RolloutStopped";
@@ -67,7 +67,7 @@ final class StopsStay implements Invariant {
       Findings findings) {
     String name = after.getMetadata().getName();
     ExpectedCompartments compartments = new ExpectedCompartments(moment.state(), after, before);
-    // No stop holds a deletion up, so that none has to be remembered there.
+    // A stopped compartment does not block deletion, so the stop need not be kept then.
     boolean deleted = after.getMetadata().getDeletionTimestamp() != null;
     boolean sure =
         !compartments.unknown()
@@ -160,7 +160,7 @@ final class StopsStay implements Invariant {
             .orElse(true);
   }
 
-  /// New names among the current members of a compartment.
+  /// The nodes that joined the compartment's current batch.
   private static SortedSet<String> admitted(
       String compartment, NodeWright before, NodeWright after) {
     SortedSet<String> members = new TreeSet<>(currentMembers(after.getStatus(), compartment));
@@ -198,7 +198,6 @@ final class StopsStay implements Invariant {
     return key.substring(key.indexOf(' ') + 1);
   }
 
-  /// @param versions of the packages when it stopped
-  /// @param policy that stopped it
+  /// The package versions and the policy name at the time when a compartment stopped.
   private record Stop(VersionsSeen versions, String policy) {}
 }

@@ -7,12 +7,12 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.List;
 
-/// R9: no stage begins on a node with a taint that the NodeWright does not tolerate.
+/// V-toleration: no stage starts on a node with a taint that the NodeWright does not tolerate.
 final class TaintsHold implements Invariant {
 
   @Override
   public String id() {
-    return "R9";
+    return "V-toleration";
   }
 
   @Override
@@ -36,7 +36,7 @@ final class TaintsHold implements Invariant {
     }
   }
 
-  /// Scenarios have one taint that a person puts on, and one toleration of it.
+  /// Scenarios use only one additional toleration, which matches the taint that users add.
   private static boolean tolerates(Moment moment, String nodeWright) {
     List<Toleration> all =
         moment

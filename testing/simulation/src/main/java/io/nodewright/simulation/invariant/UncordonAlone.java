@@ -8,13 +8,13 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.Map;
 
-/// LX14: a node is made schedulable by the last that holds its cordon, who placed it, and by nobody
-/// else.
+/// V-uncordon: the operator uncordons a node only for a NodeWright that holds its cordon, and only
+/// if no other holds it.
 final class UncordonAlone implements Invariant {
 
   @Override
   public String id() {
-    return "LX14";
+    return "V-uncordon";
   }
 
   @Override
@@ -43,7 +43,7 @@ final class UncordonAlone implements Invariant {
     }
   }
 
-  /// Whether a node with those annotations is kept cordoned by a NodeWright.
+  /// Whether these annotations show that the operator holds the node's cordon.
   static boolean held(Map<String, String> annotations) {
     return annotations.keySet().stream()
         .anyMatch(

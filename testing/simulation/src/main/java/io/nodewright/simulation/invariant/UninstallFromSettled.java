@@ -4,12 +4,12 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.server.Change;
 
-/// LX7: `uninstall` is never entered from a stage in progress.
+/// V-uninstall-start: `uninstall` never starts while another stage of the package is in progress.
 final class UninstallFromSettled implements Invariant {
 
   @Override
   public String id() {
-    return "LX7";
+    return "V-uninstall-start";
   }
 
   @Override

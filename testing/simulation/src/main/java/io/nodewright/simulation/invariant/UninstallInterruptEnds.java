@@ -7,13 +7,13 @@ import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// LX8: the operator leaves `uninstall-interrupt` when it is complete, or when the package does not
-/// ask for an interrupt any more.
+/// V-uninstall-interrupt: a package leaves `uninstall-interrupt` only when that stage is complete,
+/// or when its spec no longer has an interrupt.
 final class UninstallInterruptEnds implements Invariant {
 
   @Override
   public String id() {
-    return "LX8";
+    return "V-uninstall-interrupt";
   }
 
   @Override

@@ -6,7 +6,7 @@ import io.nodewright.api.value.NullDefaults;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The versions that a NodeWright's packages had at some moment, by package.
+/// A snapshot of a NodeWright's package versions.
 record VersionsSeen(SortedMap<String, String> byPackage) {
 
   VersionsSeen {
@@ -22,7 +22,7 @@ record VersionsSeen(SortedMap<String, String> byPackage) {
     return new VersionsSeen(versions);
   }
 
-  /// Whether a package that was there has another version later.
+  /// Whether any of these packages has a different version in the later snapshot.
   boolean changedIn(VersionsSeen later) {
     return byPackage.entrySet().stream()
         .anyMatch(

@@ -18,7 +18,7 @@ final class Windows {
   private final Duration skew;
   private final Duration lag;
 
-  /// The end of each period in which a user keeps them closed, by its start.
+  /// The periods in which a user keeps the windows closed, as a map from start to end.
   private final NavigableMap<Instant, Instant> closed = new TreeMap<>();
 
   Windows(Scenario scenario) {

@@ -18,7 +18,7 @@ import java.util.SortedMap;
 /// It counts as begun if the package had a Job at any time while the config was in the spec.
 final class WithdrawnEdits implements Invariant {
 
-  /// The time during which a spec had one config.
+  /// A config, and the period during which it was in the spec.
   private static final class Edit {
     private final SortedMap<String, String> config;
     private final Instant made;

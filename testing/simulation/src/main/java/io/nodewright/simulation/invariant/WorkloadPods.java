@@ -6,8 +6,7 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.controller.Workload;
 import java.util.Map;
 
-/// How a drain must treat a workload Pod, read from the Pod itself and told apart from the engine's
-/// own reading of it.
+/// Classifies workload Pods for drains, independently of the engine's own classification.
 final class WorkloadPods {
 
   private WorkloadPods() {}
@@ -16,25 +15,25 @@ final class WorkloadPods {
     return Workload.NAMESPACE.equals(pod.getMetadata().getNamespace());
   }
 
-  /// Whether it runs, or is about to.
+  /// Whether the Pod has neither succeeded nor failed.
   static boolean alive(Pod pod) {
     String phase = pod.getStatus() == null ? "" : NullDefaults.text(pod.getStatus().getPhase());
     return !phase.equals("Succeeded") && !phase.equals("Failed");
   }
 
-  /// Whether an interrupt has to wait for it, terminating or not.
+  /// Whether an interrupt must wait for the Pod, even if it is terminating.
   static boolean holds(Pod pod, NodeWrightView nodeWright) {
     return isOne(pod) && alive(pod) && (spared(pod, nodeWright) || !stays(pod));
   }
 
-  /// Whether the NodeWright spares it.
+  /// Whether the NodeWright's `podNonInterruptLabels` match the Pod.
   static boolean spared(Pod pod, NodeWrightView nodeWright) {
     return isOne(pod)
         && !nodeWright.spec().protectedPods().empty()
         && nodeWright.spec().protectedPods().matches(labels(pod));
   }
 
-  /// Whether no drain touches it: Pods of DaemonSets, and the kubelet's own.
+  /// Whether it is a DaemonSet or mirror Pod, which drains skip.
   static boolean stays(Pod pod) {
     return NullDefaults.map(pod.getMetadata().getAnnotations())
             .containsKey("kubernetes.io/config.mirror")

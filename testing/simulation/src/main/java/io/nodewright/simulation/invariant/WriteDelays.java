@@ -7,17 +7,17 @@ import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.time.Instant;
 
-/// When a scenario can separate a record on a Node from the creation of its Job. The operator
-/// starts work with the record; invariants that judge by Jobs must allow for the gap.
+/// Bounds the delay between recording a stage on a Node and creating its Job. The operator starts a
+/// stage with the record, so invariants that observe Jobs must allow for this delay.
 record WriteDelays(Scenario scenario) {
 
-  /// The gap when nothing disturbs the operator: it may have to delete an old Job first.
+  /// The delay without faults. The operator may have to delete an old Job first.
   static final Duration USUAL = Duration.ofSeconds(5);
 
-  /// Covers a restart, a name that is taken, and the back-off after a fault has ended.
+  /// Covers an operator restart, a Job name conflict, and the back-off after a fault has ended.
   private static final Duration RECOVERY = Duration.ofSeconds(90);
 
-  /// Whether the gap may be longer than [#USUAL] at some time in that period.
+  /// Whether the delay may exceed [#USUAL] at any time in that period.
   boolean possible(Instant from, Instant to) {
     for (Disturbance each : scenario.disturbances()) {
       Duration end = each instanceof Disturbance.FaultWindow window ? window.to() : each.from();

@@ -1,9 +1,9 @@
 /// Invariants, checked after every step against what the API server stores and what ran on the
-/// hosts. They use neither the operator's caches nor the engine's rules, since a rule always agrees
-/// with itself.
+/// hosts. They use neither the operator's caches nor the engine's rules, so that they cannot share
+/// its bugs.
 ///
-/// A write is held only to what its decision could have known: facts older than the run's longest
-/// watch delay ([Moment#known]).
+/// A write is checked only against what its decision must have known: facts older than the run's
+/// longest watch delay ([Moment#known]).
 @NullMarked
 package io.nodewright.simulation.invariant;
 

@@ -41,7 +41,7 @@ final class DrainMutations {
     return spoilt;
   }
 
-  /// A Pod without its Job tells nothing.
+  /// Hides the Pods whose Job was deleted.
   private static SortedMap<String, List<JobFacts>> withoutLost(
       SortedMap<String, List<JobFacts>> jobs) {
     SortedMap<String, List<JobFacts>> left = new TreeMap<>();
@@ -62,7 +62,7 @@ final class DrainMutations {
             decision.own());
   }
 
-  /// Every node looks cordoned.
+  /// Makes every node appear cordoned.
   private static SortedMap<String, NodeView> asIfCordoned(SortedMap<String, NodeView> nodes) {
     SortedMap<String, NodeView> spoilt = new TreeMap<>();
     nodes.forEach(
@@ -70,7 +70,7 @@ final class DrainMutations {
     return spoilt;
   }
 
-  /// A Pod that is asked to go counts as gone.
+  /// Hides terminating Pods, so that a drain appears finished early.
   private static PodsSeen withoutTerminating(PodsSeen pods) {
     SortedMap<String, List<PodView>> left = new TreeMap<>();
     pods.onNodes()
@@ -79,7 +79,7 @@ final class DrainMutations {
     return new PodsSeen(left, pods.guarded(), pods.refused());
   }
 
-  /// One failed run of an interrupt is its last.
+  /// Makes an interrupt fail at its first restart.
   private static SortedMap<String, List<JobFacts>> withoutAllowance(
       SortedMap<String, List<JobFacts>> jobs) {
     SortedMap<String, List<JobFacts>> spoilt = new TreeMap<>();
@@ -93,7 +93,7 @@ final class DrainMutations {
     return job.restartAllowance() <= 0 ? job : job.toBuilder().restartAllowance(0).build();
   }
 
-  /// What resets a node's state takes the cordon's owner with it.
+  /// Makes a reset of a node's state also remove the annotation that owns its cordon.
   private static NodeActions withoutOwnership(NodeActions list) {
     List<Action> actions = new ArrayList<>();
     for (Action action : list.actions()) {

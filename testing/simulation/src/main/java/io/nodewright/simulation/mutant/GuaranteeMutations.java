@@ -14,7 +14,7 @@ import java.util.TreeMap;
 final class GuaranteeMutations {
   private GuaranteeMutations() {}
 
-  /// A node with a foreign taint gives up its slot, as an ignored one does.
+  /// Makes a node with another controller's taint give up its slot, as an ignored node does.
   static FleetSnapshot freeingSlots(FleetSnapshot seen) {
     SortedMap<String, NodeView> nodes = new TreeMap<>(seen.nodes());
     nodes.replaceAll(
@@ -29,7 +29,7 @@ final class GuaranteeMutations {
     return Mutations.with(seen, nodes, seen.nodeWrights());
   }
 
-  /// `Ready` does not wait for config edits.
+  /// Reports `Ready` while config edits are still rolling out.
   static Decision readyByRecords(Decision decision) {
     return Mutations.with(
         decision,

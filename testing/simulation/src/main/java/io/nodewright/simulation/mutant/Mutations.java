@@ -81,8 +81,8 @@ final class Mutations {
     return decision;
   }
 
-  /// The stages that the next reconcile would start, started now: as if the membership that this
-  /// reconcile only asks for were stored.
+  /// Starts the stages of the next reconcile now, as if this reconcile's batch membership were
+  /// already stored.
   private Decision withoutWaitingForMembership(FleetSnapshot seen, Decision decision, Instant now) {
     for (Action action : decision.own()) {
       if (action instanceof Action.WriteStatus write) {
@@ -101,7 +101,6 @@ final class Mutations {
     return with(seen, seen.nodes(), views);
   }
 
-  /// A snapshot with other nodes and NodeWrights.
   static FleetSnapshot with(
       FleetSnapshot seen,
       SortedMap<String, NodeView> nodes,
@@ -150,7 +149,7 @@ final class Mutations {
         : with(decision, decision.nodes(), List.of(new Action.RemoveFinalizer(view)));
   }
 
-  /// The status is written by each reconcile, as if nobody compared it with the stored one.
+  /// Writes the status in every reconcile, even if it is unchanged.
   private static Decision withStatusAlways(FleetSnapshot seen, Decision decision) {
     NodeWrightView view = seen.nodeWrights().get(decision.nodeWright());
     if (view == null
@@ -166,7 +165,7 @@ final class Mutations {
     return with(decision, decision.nodes(), own);
   }
 
-  /// Each list with those actions first.
+  /// Moves the matching actions to the front of each node's action sequence.
   private static Decision withFirst(Decision decision, Predicate<Action> first) {
     List<NodeActions> lists =
         decision.nodes().stream()

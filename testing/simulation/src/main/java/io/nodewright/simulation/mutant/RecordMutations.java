@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Mutants that decide from the status or the ConfigMap where the engine reads the Node.
+/// Mutants that ignore or lose the state that the engine keeps on Nodes and ConfigMaps.
 final class RecordMutations {
 
   private final Safeguards safeguards;
@@ -46,7 +46,7 @@ final class RecordMutations {
     return safeguards.on(Safeguard.EDITS_WITHDRAWN) ? seen : holdingEdits(seen, view);
   }
 
-  /// 0 has gone to a node that joined the first batch and never starts.
+  /// Pretends that order 0 went to a node that joined the first batch and never starts.
   private static FleetSnapshot spendingZero(FleetSnapshot seen) {
     FirstNode claim = new FirstNode(1, "absent", "", Instant.EPOCH, true);
     var maps = new TreeMap<>(seen.configMaps());
@@ -54,7 +54,7 @@ final class RecordMutations {
     return seen.toBuilder().configMaps(maps).build();
   }
 
-  /// The spec keeps the ConfigMap's data for as long as the status shows an incomplete node.
+  /// Hides config edits from the engine until the NodeWright is complete.
   private static FleetSnapshot holdingEdits(FleetSnapshot seen, NodeWrightView view) {
     if (view.status().status() == Status.COMPLETE) {
       return seen;

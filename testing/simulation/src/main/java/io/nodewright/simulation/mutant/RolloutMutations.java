@@ -50,7 +50,7 @@ final class RolloutMutations {
     return Mutations.with(seen, seen.nodes(), views);
   }
 
-  /// Every node looks known already.
+  /// Makes no node appear new.
   private static SortedMap<String, NodeView> withoutNews(SortedMap<String, NodeView> nodes) {
     SortedMap<String, NodeView> spoilt = new TreeMap<>();
     nodes.forEach(

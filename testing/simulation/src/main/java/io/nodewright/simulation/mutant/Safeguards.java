@@ -9,7 +9,7 @@ import java.util.Set;
 /// The safeguards that are enabled in a run.
 public final class Safeguards {
 
-  /// All, as the operator does.
+  /// Every safeguard, as in production.
   public static final Safeguards ALL = new Safeguards(EnumSet.noneOf(Safeguard.class));
 
   private final Set<Safeguard> off;
@@ -18,12 +18,11 @@ public final class Safeguards {
     this.off = off;
   }
 
-  /// All but these.
+  /// Every safeguard except the given ones.
   public static Safeguards without(Safeguard left, Safeguard... andThese) {
     return new Safeguards(EnumSet.of(left, andThese));
   }
 
-  /// Whether it is kept.
   public boolean on(Safeguard safeguard) {
     return !off.contains(safeguard);
   }

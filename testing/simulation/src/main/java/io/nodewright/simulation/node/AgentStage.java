@@ -31,7 +31,7 @@ final class AgentStage {
     this.mode = Mode.of(identity.packaged().stage().word()).orElseThrow();
   }
 
-  /// Runs up to the middle of a step, which is where a failure or a kill will find the container.
+  /// Runs up to the middle of a step, so that a failure or a kill leaves that step half done.
   void start(Host.StageRun run) throws AgentFailure {
     StepJournal journal = journal(mode);
     if (!kubelet.faults().staleMarkersCount()) {
@@ -74,7 +74,8 @@ final class AgentStage {
     }
   }
 
-  /// A package is named after its image, so two keys with one image share marker directories.
+  /// A simulated package is named after its image, so two packages with one image share marker
+  /// directories.
   private StepJournal journal(Mode of) throws AgentFailure {
     InstantSource clock = kubelet::now;
     String image = identity.packaged().image();

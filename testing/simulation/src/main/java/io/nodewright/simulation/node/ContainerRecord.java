@@ -3,11 +3,9 @@ package io.nodewright.simulation.node;
 import java.time.Instant;
 import java.util.List;
 
-/// What a kubelet knows of one container of a Pod.
+/// The kubelet's view of one container.
 ///
-/// @param state what it does now
-/// @param before the run before this one; empty or one
-/// @param restarts how often it was started again
+/// @param before the previous run, if there was one; at most one element
 record ContainerRecord(State state, List<State.Ended> before, int restarts) {
 
   ContainerRecord {
@@ -22,7 +20,7 @@ record ContainerRecord(State state, List<State.Ended> before, int restarts) {
     return new ContainerRecord(new State.Waiting(reason, message), lastRun(), restarts);
   }
 
-  /// Started; a run after the first is a restart.
+  /// Starts the container. Every run after the first counts as a restart.
   ContainerRecord runs(Instant now) {
     List<State.Ended> last = lastRun();
     return new ContainerRecord(
@@ -50,15 +48,12 @@ record ContainerRecord(State state, List<State.Ended> before, int restarts) {
     return state instanceof State.Ended ended ? List.of(ended) : before;
   }
 
-  /// What a container does.
   sealed interface State {
-    /// It was not started, or is to be started again.
+    /// The container has not started yet, or is waiting to restart.
     record Waiting(String reason, String message) implements State {}
 
-    /// It runs.
     record Running(Instant since) implements State {}
 
-    /// It ended.
     record Ended(int code, String reason, Instant since, Instant at) implements State {}
   }
 }

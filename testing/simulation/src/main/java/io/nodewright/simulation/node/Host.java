@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The disk of one machine: which stages really ran there, and what they left. It outlives Pods,
-/// reboots, and the Node object; a new machine under an old name has a new one.
+/// The disk of one machine: which stages actually ran there, and the files that they left. It
+/// survives Pods, reboots and the deletion of the Node. A new machine with the same name gets a new
+/// one.
 public final class Host {
 
   private final List<StageRun> begun = new ArrayList<>();
@@ -28,27 +29,27 @@ public final class Host {
   private final Map<String, Integer> beginnings = new HashMap<>();
   private final List<Listener> listeners = new ArrayList<>();
 
-  /// Tells of every run from now on, within the event in which it happens.
+  /// Registers a listener, which is called synchronously as stages progress.
   public void listen(Listener listener) {
     listeners.add(listener);
   }
 
-  /// Runs of a stage's work that began, in order.
+  /// The stage runs that started, in order.
   public List<StageRun> begun() {
     return Collections.unmodifiableList(begun);
   }
 
-  /// Runs of a stage's work that came to success, in order: their effect is on the disk.
+  /// The stage runs whose work succeeded, in order.
   public List<StageRun> worked() {
     return Collections.unmodifiableList(worked);
   }
 
-  /// Runs whose check came to success too, in order: the stage has run to its end.
+  /// The stage runs whose checks also passed, in order.
   public List<StageRun> checked() {
     return Collections.unmodifiableList(checked);
   }
 
-  /// What is on the disk now. Two hosts with equal answers are in the same state.
+  /// The packages on the disk. Two hosts with equal results are in the same state.
   public SortedMap<Installation, Installed> installed() {
     SortedMap<Installation, Installed> installed = new TreeMap<>();
     packages.forEach((installation, files) -> installed.put(installation, files.contents()));
@@ -56,14 +57,14 @@ public final class Host {
     return installed;
   }
 
-  /// What is on the disk of one package.
+  /// The files of one package on the disk.
   public Installed installed(Installation installation) {
     PackageFiles files = packages.get(installation);
     return files == null ? Installed.NOTHING : files.contents();
   }
 
-  /// What was on the disk of a package when the things that this interrupt restarts last started:
-  /// one entry for each service, and none for a `noop`.
+  /// The package's files as of the last time that this interrupt's targets started: one element for
+  /// each service, and none for a `noop`.
   public List<Installed> inEffect(Installation installation, Interrupt.Of interrupt) {
     return running.of(installation, interrupt);
   }
@@ -79,7 +80,7 @@ public final class Host {
     listeners.forEach(each -> each.happened(Moment.BEGAN, run));
   }
 
-  /// How many other Pods of that Job came here before this one.
+  /// Registers a Pod, and returns how many Pods of its Job came to this host before it.
   int meets(String job, String podUid) {
     List<String> pods = podsOfJob.computeIfAbsent(job, _ -> new ArrayList<>());
     if (!pods.contains(podUid)) {
@@ -119,7 +120,7 @@ public final class Host {
     return packages.computeIfAbsent(run.installation(), _ -> new PackageFiles());
   }
 
-  /// How often that step began here before; counts this beginning.
+  /// Counts a start of the step, and returns the number of earlier starts.
   int begins(String step) {
     return beginnings.merge(step, 1, Integer::sum) - 1;
   }
@@ -137,32 +138,29 @@ public final class Host {
     listeners.forEach(each -> each.happened(Moment.CHECKED, run));
   }
 
-  /// What happens in a run of a stage.
+  /// The milestones of a stage run.
   public enum Moment {
-    /// Its work began.
+    /// The stage's work started.
     BEGAN,
-    /// Its work came to success.
+    /// The stage's work succeeded.
     WORKED,
-    /// Its check came to success.
+    /// The stage's checks passed.
     CHECKED
   }
 
-  /// Who is told of runs.
+  /// Observes the stage runs on a host.
   @FunctionalInterface
   public interface Listener {
-    /// Something happened in a run.
     void happened(Moment moment, StageRun run);
   }
 
   /// One run of a stage on this host.
   ///
-  /// @param at when its work began, succeeded, or its check succeeded
-  /// @param nodeWright name of the NodeWright
-  /// @param nodeWrightUid its UID, from the Pod
-  /// @param generation its generation, from the Pod
-  /// @param config content of the config files that the Pod brought, by key
-  /// @param pod UID of the Pod
-  /// @param job name of the Job
+  /// @param at when the run reached the milestone being reported
+  /// @param generation the NodeWright's generation, as the Pod has it
+  /// @param config the contents of the config files mounted in the Pod, by key
+  /// @param pod the Pod's UID
+  /// @param job the Job's name
   public record StageRun(
       Instant at,
       String nodeWright,
@@ -178,13 +176,12 @@ public final class Host {
       config = Collections.unmodifiableSortedMap(new TreeMap<>(config));
     }
 
-    /// The package that it changes.
     public Installation installation() {
       return new Installation(nodeWright, ref.name());
     }
   }
 
-  /// What is installed by whom.
+  /// Identifies one package of one NodeWright, regardless of version.
   public record Installation(String nodeWright, String packageName)
       implements Comparable<Installation> {
     @Override
@@ -194,15 +191,15 @@ public final class Host {
     }
   }
 
-  /// How it is installed.
+  /// The files of a package on a host.
   ///
-  /// @param version what the `apply` and `upgrade` steps that really ran have left: a plain version
-  ///   only if all files are complete and of that version
+  /// @param version what the `apply` and `upgrade` steps have left: a plain version only if all
+  ///   files are complete and of that version
   /// @param config what `config` steps have written, by key
-  /// @param configured version whose `config` step finished last; empty for none
+  /// @param configured the version whose `config` step finished last; empty for none
   public record Installed(String version, SortedMap<String, String> config, String configured) {
 
-    /// The package is not there.
+    /// The package is not installed.
     public static final Installed NOTHING = new Installed("", new TreeMap<>(), "");
 
     public Installed {

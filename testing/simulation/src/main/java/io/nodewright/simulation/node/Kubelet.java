@@ -30,8 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// The kubelet of one machine. It works the Pods that are bound to its node, reports their
-/// statuses, and keeps the node's status fresh.
+/// The kubelet of one machine. It runs the Pods bound to its node, and reports their status and the
+/// node's.
 public final class Kubelet {
 
   private static final Duration SEEN = Duration.ofMillis(20);
@@ -68,22 +68,18 @@ public final class Kubelet {
     server.subscribe(Kind.POD, this::podChanged);
   }
 
-  /// Whether it runs.
   public boolean up() {
     return up;
   }
 
-  /// Starts it, on a machine that just booted or under containers that live on.
-  ///
-  /// @param booted whether the machine booted
+  /// Starts the kubelet, after a boot or while its containers are still running.
   public void start(boolean booted) {
     start(booted, Duration.ofMillis(200));
   }
 
-  /// Starts it.
+  /// Starts the kubelet, which resumes its Pods immediately.
   ///
-  /// @param statusAfter how long until the API server has the node's new status; Pods are worked
-  ///   from the first moment
+  /// @param statusAfter the delay before it updates the node's status
   public void start(boolean booted, Duration statusAfter) {
     if (up || !machine.on()) {
       return;
@@ -101,10 +97,10 @@ public final class Kubelet {
     }
   }
 
-  /// Ends it.
+  /// Stops the kubelet.
   ///
-  /// @param containersToo whether the containers die with it, as when the power goes; else they run
-  ///   on, and nobody starts the next ones
+  /// @param containersToo whether running containers die too, as in a power loss. Otherwise they
+  ///   continue, but no new ones start.
   public void stop(boolean containersToo) {
     if (up) {
       up = false;
@@ -116,20 +112,13 @@ public final class Kubelet {
       works.clear();
       held.clear();
     }
-    // What this kubelet took no notice of is new to the next one.
+    // After a restart, the kubelet treats the Pods that it ignored as new.
     works.values().removeIf(PodWork::silent);
   }
 
-  /// Writes the node's status now, as it does every five minutes by itself.
-  public void heartbeat() {
-    if (up) {
-      nodeStatus.write();
-    }
-  }
-
-  /// Ends a Pod for the node's sake: phase Failed, `DisruptionTarget`.
+  /// Evicts a Pod as under node pressure: its phase becomes Failed, with `DisruptionTarget`.
   ///
-  /// @param reason such as `Evicted`, `Preempting`, `Terminated`
+  /// @param reason such as `Evicted`, `Preempting` or `Terminated`
   public void evict(String pod, String reason) {
     Optional<PodWork> work =
         server.get(Kind.POD, pod).map(each -> works.get(each.getMetadata().getUid()));
@@ -138,8 +127,6 @@ public final class Kubelet {
       work.get().evict(reason, "The node had to end it: " + reason);
     }
   }
-
-  // --- what happens to Pods
 
   private void podChanged(Change<Pod> change) {
     Pod pod = change.object();
@@ -198,8 +185,6 @@ public final class Kubelet {
     }
   }
 
-  // --- what its Pods need of it
-
   void report(Pod pod, Function<Pod, PodStatus> status) {
     boolean there =
         server
@@ -218,7 +203,7 @@ public final class Kubelet {
     }
   }
 
-  /// Does something now if it runs, else when it starts again.
+  /// Runs the action now if the kubelet is up, or else when it restarts.
   void whenUp(PodRun run, Runnable act) {
     if (up) {
       act.run();
@@ -227,7 +212,7 @@ public final class Kubelet {
     }
   }
 
-  /// What was to be done for a Pod is not to be done any more.
+  /// Cancels the Pod's action that [#whenUp] deferred.
   void forget(PodRun run) {
     held.remove(run);
   }
@@ -247,7 +232,7 @@ public final class Kubelet {
     }
   }
 
-  /// Whether the image of a container is there, pulled if it must be.
+  /// Pulls the container's image if necessary, and returns whether it is available.
   boolean pull(PodFacts pod, Container container, int misses) {
     String image = NullDefaults.text(container.getImage());
     if (images.contains(image) && "IfNotPresent".equals(container.getImagePullPolicy())) {
@@ -277,12 +262,10 @@ public final class Kubelet {
     return machine.name();
   }
 
-  /// The machine restarts, as one of its Pods asked.
   void reboot() {
     machine.reboot();
   }
 
-  /// The machine goes down and does not come back by itself.
   void powerOff() {
     machine.powerOff();
   }

@@ -9,10 +9,10 @@ import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 
-/// One machine: power, boot ID, disk, and the kubelet that runs while the power is on.
+/// One machine, with its power state, boot ID, disk and kubelet.
 ///
-/// What holds: a boot gives a new boot ID; containers die with the power and nobody hears of it
-/// until the kubelet is back; the disk outlives all of that.
+/// Each boot has a new boot ID. A power loss kills all containers, which the API server learns only
+/// when the kubelet is back. The disk survives both.
 public final class Machine {
 
   private static final Duration BOOT = Duration.ofSeconds(20);
@@ -26,10 +26,9 @@ public final class Machine {
   private boolean on;
   private boolean scrapped;
 
-  /// A machine without power.
+  /// Creates a machine that is powered off.
   ///
-  /// @param template how its kubelet registers it when there is no Node of that name: name, labels,
-  ///   taints
+  /// @param template the Node that its kubelet registers if none of that name exists
   public Machine(
       Node template,
       ApiServer server,
@@ -43,12 +42,10 @@ public final class Machine {
     this.kubelet = new Kubelet(this, server, queue, faults, counts, leases);
   }
 
-  /// The node's name.
   public String name() {
     return template.getMetadata().getName();
   }
 
-  /// Its disk.
   public Host host() {
     return host;
   }
@@ -58,25 +55,22 @@ public final class Machine {
     return boots == 0 ? "" : "boot-%s-%d".formatted(name(), boots);
   }
 
-  /// Whether the power is on.
   public boolean on() {
     return on;
   }
 
-  /// Its kubelet.
   public Kubelet kubelet() {
     return kubelet;
   }
 
-  /// Boots it at once: the kubelet starts, registers the node or takes the registered one over, and
-  /// looks after the Pods that it finds bound.
+  /// Boots the machine immediately. The kubelet registers or reuses its Node, and resumes the Pods
+  /// bound to it.
   public void powerOn() {
     powerOn(Duration.ofMillis(200));
   }
 
-  /// The same, with the API server hearing of it late: Pods run on before it knows the new boot ID.
-  ///
-  /// @param statusAfter how long until the node's status is written
+  /// Boots the machine, and delays its status update so that Pods run before the API server has the
+  /// new boot ID.
   public void powerOn(Duration statusAfter) {
     if (!on && !scrapped) {
       on = true;
@@ -86,7 +80,7 @@ public final class Machine {
     }
   }
 
-  /// Takes the power away: containers die, and nobody is told.
+  /// Cuts the power. Containers die without any status update.
   public void powerOff() {
     if (!on) {
       return;
@@ -95,26 +89,24 @@ public final class Machine {
     kubelet.stop(true);
   }
 
-  /// Takes the power away for good: a boot that is on its way does not come.
+  /// Cuts the power permanently, which also cancels a pending boot.
   public void scrap() {
     powerOff();
     scrapped = true;
   }
 
-  /// Takes the power away and boots again after a while.
-  ///
-  /// @param down how long it is off
+  /// Cuts the power, and boots again after `down`.
   public void reboot(Duration down) {
     powerOff();
     queue.after(down, "boot", this::powerOn);
   }
 
-  /// The same, for as long as a machine usually needs.
+  /// Reboots with the default downtime.
   public void reboot() {
     reboot(BOOT);
   }
 
-  /// When it was built.
+  /// When the machine was created.
   Instant since() {
     return since;
   }

@@ -16,8 +16,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A kubelet's writes on its Node: it registers it when there is none at its start, and writes its
-/// status then and every five minutes. A Node that is deleted under it is not registered again.
+/// The kubelet's writes to its Node. It registers the Node at startup if necessary, and updates its
+/// status then and every five minutes. A Node that is deleted while the kubelet runs is not
+/// registered again.
 final class NodeStatusReport {
 
   private static final int LONGEST_LABEL = 63;
@@ -47,7 +48,7 @@ final class NodeStatusReport {
     next.cancel();
   }
 
-  void write() {
+  private void write() {
     next.cancel();
     if (client.get(Kind.NODE, machine.name()).isPresent()) {
       client.edit(Kind.NODE, machine.name(), Part.STATUS, this::fresh);
@@ -104,7 +105,7 @@ final class NodeStatusReport {
     return ready;
   }
 
-  /// The label value of a host name, which is shorter than a node's may be.
+  /// Truncates a node name to a valid label value.
   private static String hostname(String node) {
     String cut = node.substring(0, Math.min(node.length(), LONGEST_LABEL));
     return cut.replaceAll("[^a-z0-9]+$", "");

@@ -25,7 +25,7 @@ final class PackageFiles {
 
   /// The versions whose uninstall removes everything: the one that was configured last, and those
   /// that finished installing since. Any other removes only what it wrote itself. While the set is
-  /// empty, no installation is established and any version will do.
+  /// empty, nothing is fully installed and any version removes everything.
   private final Set<String> removers = new HashSet<>();
 
   void start(Script script, Host.StageRun run) {

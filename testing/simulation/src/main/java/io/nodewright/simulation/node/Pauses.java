@@ -2,7 +2,7 @@ package io.nodewright.simulation.node;
 
 import java.time.Duration;
 
-/// A kubelet's pauses between tries: none before the first, then 10, 20, 40 … 300 seconds.
+/// The kubelet's retry back-off: none at first, then 10, 20, 40 … up to 300 seconds.
 final class Pauses {
 
   private static final Duration FIRST = Duration.ofSeconds(10);
@@ -11,7 +11,7 @@ final class Pauses {
 
   private Pauses() {}
 
-  /// The pause after the `failures`-th failure in a row, counting from 1.
+  /// The delay after that many consecutive failures.
   static Duration named(int failures) {
     if (failures <= 1) {
       return Duration.ZERO;

@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// How far the containers of one Pod have come: init containers first, in their order.
+/// The states of one Pod's containers, indexed in order with init containers first.
 final class PodContainers {
 
   private static final int LOST_CODE = 255;
@@ -40,7 +40,6 @@ final class PodContainers {
     return Collections.unmodifiableList(main);
   }
 
-  /// How many there are.
   int size() {
     return init.size() + main.size();
   }
@@ -71,7 +70,7 @@ final class PodContainers {
     return init.stream().allMatch(ContainerRecord::succeeded);
   }
 
-  /// The first container that is not through; as many as there are when all are.
+  /// The index of the first container that has not succeeded; [#size] if all have.
   int next() {
     for (int i = 0; i < size(); i++) {
       if (!get(i).succeeded()) {
@@ -91,7 +90,7 @@ final class PodContainers {
         || main.stream().anyMatch(ContainerRecord::everRan);
   }
 
-  /// The Pod's phase as its containers have it.
+  /// The Pod's phase, derived from its containers.
   String phase() {
     boolean anyFailed =
         init.stream().anyMatch(ContainerRecord::failed)
@@ -108,7 +107,7 @@ final class PodContainers {
     return main.stream().anyMatch(ContainerRecord::everRan) ? "Running" : "Pending";
   }
 
-  /// A new sandbox: every init container runs again.
+  /// Simulates a new Pod sandbox, in which every init container runs again.
   void startOver() {
     UnaryOperator<ContainerRecord> again =
         each ->
@@ -119,7 +118,7 @@ final class PodContainers {
     main.replaceAll(again);
   }
 
-  /// What runs ends.
+  /// Terminates all running containers with that exit code.
   void endRunning(int code, Instant now) {
     UnaryOperator<ContainerRecord> end =
         each ->
@@ -130,8 +129,8 @@ final class PodContainers {
     main.replaceAll(end);
   }
 
-  /// What runs when the Pod is given up ended in a way that nobody saw, and so did what should have
-  /// run.
+  /// For a terminated Pod, reports the containers that should have run, but have no exit code, as
+  /// `ContainerStatusUnknown`.
   void giveUp(Instant now) {
     init.replaceAll(each -> each.everRan() ? unseen(each, now) : each);
     if (initialized()) {
@@ -145,15 +144,15 @@ final class PodContainers {
         : record.ends(UNKNOWN_CODE, "ContainerStatusUnknown", now);
   }
 
-  /// Takes over what an earlier kubelet reported.
+  /// Restores the container states from the Pod's status after a reboot.
   void adopt(Pod pod) {
     adopt(init, NullDefaults.list(pod.getStatus().getInitContainerStatuses()));
     adopt(main, NullDefaults.list(pod.getStatus().getContainerStatuses()));
   }
 
-  /// What ran was lost with the machine's power, or with the machine.
+  /// Marks running containers as lost, after a power loss or the machine's replacement.
   ///
-  /// @param forgotten whether the runtime remembers nothing of it
+  /// @param forgotten whether the container runtime has no record of them
   void lose(boolean forgotten, Instant now) {
     UnaryOperator<ContainerRecord> lost =
         each ->

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The ConfigMaps of one Pod: as volumes, read when the Pod's volumes are set up, and in its
-/// environment, read when a container starts.
+/// The ConfigMaps that one Pod uses. Volumes are read once, when they are mounted, and environment
+/// variables whenever a container starts.
 final class PodFiles {
 
   private static final String CONFIG_FILES = "/skyhook-package/configmaps/";
@@ -31,9 +31,7 @@ final class PodFiles {
     this.server = server;
   }
 
-  /// Sets the volumes up.
-  ///
-  /// @return false when the ConfigMap of one is not there
+  /// Mounts the volumes, and returns false if a required ConfigMap is missing.
   boolean setUp() {
     for (Volume volume : NullDefaults.list(pod.getSpec().getVolumes())) {
       if (volume.getConfigMap() == null) {
@@ -50,12 +48,12 @@ final class PodFiles {
     return true;
   }
 
-  /// The config files that our containers find, by key.
+  /// The package's mounted config files, by key.
   SortedMap<String, String> config() {
     return config;
   }
 
-  /// Why a container cannot be made; empty text when it can.
+  /// Why the container cannot be created; empty if it can.
   String problem(Container container) {
     for (VolumeMount mount : NullDefaults.list(container.getVolumeMounts())) {
       Map<String, String> files = volumes.get(mount.getName());

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Tells the API server how a Pod is.
+/// Writes one Pod's status to the API server.
 final class PodReport {
 
   private static final String DISRUPTION = "DisruptionTarget";
@@ -33,17 +33,17 @@ final class PodReport {
     return startTime;
   }
 
-  /// The Pod ends for a reason that is not its own.
+  /// Adds the `DisruptionTarget` condition to later status updates.
   void disrupted(String reason, String message) {
     extra = List.of(PodStatusReport.condition(DISRUPTION, "True", reason, message, kubelet.now()));
   }
 
-  /// How it is now.
+  /// Reports the Pod's current status.
   void now() {
     tell(containers.phase(), "", "");
   }
 
-  /// How it ended.
+  /// Reports the Pod's terminal status.
   void over(String reason, String message) {
     boolean succeeded = containers.phase().equals("Succeeded");
     tell(succeeded ? "Succeeded" : "Failed", succeeded ? "" : reason, message);

@@ -7,8 +7,8 @@ import io.nodewright.simulation.fault.StepFate;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 
-/// The containers of one Pod, one after another: volumes first, then each is pulled, made, run, and
-/// started again after a failure where the Pod has it so.
+/// Mounts a Pod's volumes, then pulls and runs its containers in order. A failed container is
+/// restarted if the restart policy allows it.
 final class PodRun {
 
   private static final Duration FIRST_MOUNT_RETRY = Duration.ofMillis(500);
@@ -17,7 +17,7 @@ final class PodRun {
   private static final Duration MAIN_TAKES = Duration.ofMillis(100);
   private static final int KILLED = 137;
 
-  /// How long the agent waits for the shutdown that it asked for.
+  /// How long the agent waits for the shutdown that it requested.
   private static final Duration NO_SHUTDOWN = Duration.ofSeconds(10);
 
   private static final String ENDS = "container ends";
@@ -34,7 +34,7 @@ final class PodRun {
   private int pullMisses;
   private int failures;
 
-  /// @param over what to do when nothing more is to run
+  /// @param over called when no container is left to run
   PodRun(
       Kubelet kubelet,
       Pod pod,
@@ -51,7 +51,7 @@ final class PodRun {
     this.over = over;
   }
 
-  /// Begins, or begins again where it was.
+  /// Starts the Pod, or resumes it at its first unfinished container.
   void begin() {
     if (files.setUp()) {
       next();
@@ -62,7 +62,7 @@ final class PodRun {
     mountRetry = longer.compareTo(LONGEST_MOUNT_RETRY) > 0 ? LONGEST_MOUNT_RETRY : longer;
   }
 
-  /// Starts nothing more, and forgets what runs.
+  /// Cancels the pending container start or exit.
   void stop() {
     timer.cancel();
   }
@@ -122,7 +122,7 @@ final class PodRun {
     }
   }
 
-  /// The agent runs an interrupt once for its resource id.
+  /// The agent runs an interrupt only once for each `SKYHOOK_RESOURCE_ID`.
   private void interrupt(int index, StepFacts step, AgentInterrupt interrupt) {
     if (!AgentCall.get(interrupt::start)) {
       timer = kubelet.after(MAIN_TAKES, ENDS, () -> interrupted(index, step));
@@ -163,7 +163,8 @@ final class PodRun {
                 });
       }
       case StepFate.Hangs _ -> {
-        // At once: after the calm nobody would bring it back.
+        // No delay: if the machine went down after the faults have ended, nothing would power it on
+        // again.
         timer =
             kubelet.after(
                 Duration.ZERO,

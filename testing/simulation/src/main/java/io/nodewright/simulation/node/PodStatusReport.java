@@ -15,15 +15,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Words what a kubelet knows of a Pod as a status.
+/// Builds a Pod's status from the state of its containers.
 final class PodStatusReport {
 
   private PodStatusReport() {}
 
-  /// The status of a Pod that the kubelet took on.
+  /// The status of an admitted Pod.
   ///
-  /// @param stored as it is in the API: conditions of others stay, and times of those that hold on
-  /// @param reason of the Pod as a whole; empty for none
+  /// @param stored the current Pod, whose unchanged conditions and those of other controllers are
+  ///   kept
+  /// @param reason the Pod-level reason; empty for none
   static PodStatus of(
       Pod stored,
       PodContainers containers,
@@ -47,7 +48,7 @@ final class PodStatusReport {
     return status;
   }
 
-  /// The status of a Pod that the kubelet refused.
+  /// The status of a Pod that the kubelet rejected.
   static PodStatus refused(Pod stored, String reason, String message, Instant now) {
     PodStatus status = new PodStatus();
     status.setPhase("Failed");
@@ -138,7 +139,7 @@ final class PodStatusReport {
     to.add(same == null ? condition(type, word, "", "", now) : same);
   }
 
-  /// A condition that holds from now on.
+  /// A condition that transitions at `now`.
   static PodCondition condition(
       String type, String status, String reason, String message, Instant now) {
     PodCondition condition = new PodCondition();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// The steps of one Pod: what they are, and what they leave on the host.
+/// Maps a Pod's init containers to package steps, and applies their effects to the host.
 final class PodSteps {
 
   private static final int OF_A_PACKAGE = 3;
@@ -51,7 +51,7 @@ final class PodSteps {
         kubelet.now());
   }
 
-  /// A step begins.
+  /// Records that the init container at this index has started.
   StepFacts begin(int index, SortedMap<String, String> config) {
     Step step = step(index);
     String stage = identity.map(each -> each.packaged().stage().word()).orElse("");
@@ -77,7 +77,7 @@ final class PodSteps {
     return new StepFacts(facts(), nodeWright, name, version, stage, step, earlier, kubelet.now());
   }
 
-  /// A step did what it should.
+  /// Applies the effects of a successful step to the host.
   void succeeded(StepFacts step, SortedMap<String, String> config) {
     if (identity.isEmpty()) {
       return;

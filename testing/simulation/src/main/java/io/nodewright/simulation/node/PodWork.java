@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// One Pod on one machine, from its binding to its end.
+/// The kubelet's handling of one Pod, from admission to termination.
 final class PodWork {
 
   private static final int TERMINATED = 143;
@@ -28,7 +28,6 @@ final class PodWork {
   private State state = State.NEW;
   private boolean goes;
 
-  /// @param pod as first seen
   PodWork(Kubelet kubelet, Pod pod) {
     this.kubelet = kubelet;
     this.pod = pod;
@@ -39,26 +38,24 @@ final class PodWork {
   }
 
   private enum State {
-    /// Seen, and not taken on yet.
+    /// Seen, but not yet admitted.
     NEW,
-    /// Nothing is said of it any more.
+    /// Ignored by the kubelet, which reports no further status.
     SILENT,
-    /// Taken on.
+    /// Admitted and running.
     WORKING,
-    /// Its containers are asked to end.
+    /// Its containers are terminating.
     ENDING,
-    /// All is over on this machine.
+    /// Finished or rejected.
     OVER
   }
 
-  // --- beginnings
-
-  /// Whether the kubelet takes no notice of the Pod.
+  /// Whether the kubelet ignores the Pod.
   boolean silent() {
     return state == State.SILENT;
   }
 
-  /// Meets a Pod that no kubelet has taken on.
+  /// Admits, rejects or ignores a new Pod, as the fault plan decides.
   void meet() {
     switch (kubelet.faults().pod(steps.facts())) {
       case PodFate.NeverAcknowledged _ -> {
@@ -72,9 +69,9 @@ final class PodWork {
     }
   }
 
-  /// Takes a Pod over that an earlier kubelet had taken on, whose containers died.
+  /// Resumes a Pod that was admitted before a reboot, which killed its containers.
   ///
-  /// @param newMachine whether they ran on another machine of that name
+  /// @param newMachine whether they ran on an earlier machine with the same name
   void takeOver(boolean newMachine) {
     state = State.WORKING;
     report.startedAt(Times.parse(pod.getStatus().getStartTime()).orElse(kubelet.now()));
@@ -94,7 +91,7 @@ final class PodWork {
     }
   }
 
-  /// Nothing is left to do but to remove it when it is deleted.
+  /// Marks a Pod as already finished, so that only its deletion remains to be handled.
   void isOver() {
     state = State.OVER;
   }
@@ -128,8 +125,6 @@ final class PodWork {
     }
   }
 
-  // --- endings
-
   private void deadlineExceeded() {
     kubelet.counts().fired("pod deadline exceeded");
     Long grace = pod.getSpec().getTerminationGracePeriodSeconds();
@@ -139,7 +134,7 @@ final class PodWork {
         Duration.ofSeconds(grace == null ? DEFAULT_GRACE : grace));
   }
 
-  /// Ends it for its node's sake, as a kubelet does that runs short or shuts down.
+  /// Terminates the Pod, as a kubelet does under node pressure or at shutdown.
   void evict(String reason, String message) {
     if (state == State.NEW || state == State.WORKING) {
       report.disrupted("TerminationByKubelet", message);
@@ -147,7 +142,7 @@ final class PodWork {
     }
   }
 
-  /// It was asked to be deleted.
+  /// Handles the start of the Pod's graceful deletion.
   void deleted(Duration grace) {
     goes = true;
     switch (state) {
@@ -165,13 +160,13 @@ final class PodWork {
     }
   }
 
-  /// It is gone from the API: whatever runs is killed.
+  /// Handles the Pod's removal from the API server, which kills its containers.
   void vanished() {
     state = State.OVER;
     drop();
   }
 
-  /// Forgets all timers: the kubelet and its containers are gone.
+  /// Cancels all of the Pod's pending events.
   void drop() {
     timer.cancel();
     deadline.cancel();
@@ -214,7 +209,7 @@ final class PodWork {
     }
   }
 
-  /// Whether the API knows that it is over.
+  /// Whether the Pod's stored phase is Succeeded or Failed.
   static boolean terminal(Pod pod) {
     String phase = Optional.ofNullable(pod.getStatus()).map(PodStatus::getPhase).orElse("");
     return NullDefaults.text(phase).equals("Succeeded")

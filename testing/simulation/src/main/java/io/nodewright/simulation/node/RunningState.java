@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// What a host's kernel and services loaded from its disk, and have run with since. A stronger
+/// The package files that a host's kernel and services loaded when they last started. A stronger
 /// interrupt covers a weaker one, as it does when the operator merges them.
 final class RunningState {
 
@@ -41,7 +41,7 @@ final class RunningState {
     }
   }
 
-  /// One entry for each thing that the interrupt restarts.
+  /// The files in effect for each service, or for the boot, that the interrupt restarts.
   List<Installed> of(Installation installation, Interrupt.Of interrupt) {
     List<Map<Installation, Installed>> loaded =
         switch (interrupt.type()) {

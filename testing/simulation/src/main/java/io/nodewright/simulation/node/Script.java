@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// The steps of every simulated package, in the order in which they run. [PackageFiles] has their
-/// effects. Checks inspect nothing, so only the invariants can notice a wrong host.
+/// effects. Checks inspect nothing, so only the invariants can notice an incorrect host.
 enum Script {
-  /// Skipped once it has a marker.
+  /// Skipped if the agent has marked it as done.
   INSTALL_PAYLOAD(Mode.APPLY, false),
   /// Runs in every attempt.
   INSTALL_LINKS(Mode.APPLY, true),

@@ -10,13 +10,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Which stage of which package a Pod runs, as the Pod itself says: its annotation, and what its
-/// containers are told.
+/// The package and stage that a Pod runs, read from its annotation and its containers' environment.
 ///
-/// @param packaged package, stage and NodeWright's name
-/// @param nodeWrightUid the NodeWright's UID; empty when the Pod does not tell
-/// @param generation the NodeWright's generation; 0 when the Pod does not tell
-/// @param resourceId that the agent is told; empty when it is told none
+/// @param nodeWrightUid empty if unknown
+/// @param generation the NodeWright's generation; 0 if unknown
+/// @param resourceId the value of `SKYHOOK_RESOURCE_ID`; empty if it is not set
 record StageIdentity(
     PackageIdentity packaged, String nodeWrightUid, long generation, String resourceId) {
 

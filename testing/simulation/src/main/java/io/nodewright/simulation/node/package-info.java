@@ -1,5 +1,5 @@
-/// Machines and what runs on them: a kubelet that works Pods, and a host that remembers which
-/// package stages really ran.
+/// Simulated machines: a kubelet that runs Pods, and a host that records which package stages
+/// actually ran.
 @NullMarked
 package io.nodewright.simulation.node;
 

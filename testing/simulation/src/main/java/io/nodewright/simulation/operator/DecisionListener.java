@@ -3,13 +3,9 @@ package io.nodewright.simulation.operator;
 import io.nodewright.engine.Decision;
 import java.time.Instant;
 
-/// Receives every decision.
+/// Receives the decision of every reconcile.
 @FunctionalInterface
 public interface DecisionListener {
 
-  /// Listens to nothing.
-  DecisionListener NONE = (_, _) -> {};
-
-  /// A reconcile decided.
   void decided(Instant at, Decision decision);
 }

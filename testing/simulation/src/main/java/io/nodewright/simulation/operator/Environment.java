@@ -6,12 +6,10 @@ import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Evictor;
 import io.nodewright.simulation.time.EventQueue;
 
-/// What a process lives in.
+/// The parts of the simulated cluster that an operator process uses.
 ///
-/// @param evictor the eviction subresource of Pods
-/// @param faults what goes wrong between it and the API server
-/// @param counts told of each fault that fires
-/// @param origin told, while a write of an operator is served, when it was decided
+/// @param faults the faults between the process and the API server
+/// @param origin updated with the decision time of each write while it is served
 public record Environment(
     EventQueue queue,
     ApiServer server,

@@ -64,7 +64,7 @@ final class Network {
     lastDecisions.put(nodeWright, world.queue().now());
   }
 
-  /// The process has died: each request in flight may or may not arrive.
+  /// Handles the death of the process: each request in flight may or may not arrive.
   void died(SeededRandom random) {
     inFlight.forEach(
         (number, request) -> {
@@ -78,7 +78,7 @@ final class Network {
     inFlight.clear();
   }
 
-  /// The process has frozen: requests in flight arrive when it thaws.
+  /// Delays all requests in flight until the frozen process resumes.
   void frozen(Instant until) {
     for (InFlight request : inFlight.values()) {
       request.scheduled().cancel();

@@ -29,7 +29,7 @@ final class OperatorProcess implements ReconcileHooks {
 
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
 
-  /// Small enough for simulated fleets to reach it.
+  /// A backlog limit that is small enough for simulated clusters to reach.
   private static final int MAX_BACKLOG = 4;
 
   private final EventQueue queue;
@@ -82,7 +82,7 @@ final class OperatorProcess implements ReconcileHooks {
     controller.startedLeading();
   }
 
-  /// Lets the lease run out at that time.
+  /// Makes the lease expire at that time.
   void leadUntil(Instant when) {
     if (safeguards.on(Safeguard.FENCE)) {
       queue.at(when, "lease expires", fence::close);
@@ -124,7 +124,7 @@ final class OperatorProcess implements ReconcileHooks {
     listener.decided(queue.now(), decision);
   }
 
-  /// The controller would recover, but the run must fail.
+  /// In production the controller would recover, but here an internal error must fail the run.
   @Override
   public void internalError(RuntimeException error) {
     throw error;

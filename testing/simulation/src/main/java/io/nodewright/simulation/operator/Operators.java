@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The processes of the operator over a run: usually one, which leads; sometimes it dies and
-/// another takes over, sometimes two believe that they lead.
+/// The operator processes of a run. Usually there is one leader, but it may crash and be replaced,
+/// or overlap with a second leader.
 public final class Operators {
 
-  /// From a death to a process that leads again.
+  /// The time from a crash until the next process leads.
   private static final Duration RESTART = Duration.ofSeconds(4);
 
   private final Environment world;
@@ -22,7 +22,6 @@ public final class Operators {
   private final List<OperatorProcess> processes = new ArrayList<>();
   private int begun;
 
-  /// @param plan what is to happen at single writes
   public Operators(
       Environment world,
       OperatorSettings settings,
@@ -37,12 +36,12 @@ public final class Operators {
     plan.onDeath(() -> killLeader(RESTART));
   }
 
-  /// Starts the first process, which leads.
+  /// Starts a process and makes it the leader.
   public void start() {
     begin().lead();
   }
 
-  /// The leading process dies; another starts after a while, knows nothing, and leads.
+  /// Kills the leader, and starts a new process with empty caches after `until`.
   public void killLeader(Duration until) {
     if (processes.isEmpty()) {
       return;
@@ -59,13 +58,13 @@ public final class Operators {
             });
   }
 
-  /// A second process, which has watched all along, takes the lead while the first one's fence is
-  /// late; the first one then stands aside until it dies.
+  /// Makes a standby process the leader before the current one notices that it has lost its lease.
+  /// The old leader is killed a minute after it has stopped writing.
   ///
-  /// @param warmUp how long the second one has watched before
-  /// @param overlap how long both write
-  /// @param standstill how long the first one stands still from when the second one leads: what it
-  ///   was about to send leaves after that, and its caches are as old
+  /// @param warmUp how long the standby fills its caches first
+  /// @param overlap how long both processes may write
+  /// @param standstill how long the old leader is frozen from the takeover on, which delays its
+  ///   requests and its watches
   public void takeOver(Duration warmUp, Duration overlap, Duration standstill) {
     if (processes.size() != 1) {
       return;
@@ -94,7 +93,7 @@ public final class Operators {
                         processes.remove(first);
                         first.kill();
                         if (processes.isEmpty()) {
-                          start(); // the second one died meanwhile
+                          start(); // the new leader died in the meantime
                         }
                       });
             });
@@ -105,15 +104,15 @@ public final class Operators {
     processes.forEach(OperatorProcess::kill);
   }
 
-  /// Sets the clocks of all processes off.
+  /// Skews the clocks of all processes.
   public void shiftClocks(Duration by) {
     processes.forEach(each -> each.shiftClock(by));
   }
 
-  /// Breaks all watches off.
+  /// Disconnects all watches.
   ///
-  /// @param until how long until the processes list anew
-  /// @param emptyFirst whether the first lists are empty, wrongly
+  /// @param until the time until the processes relist
+  /// @param emptyFirst whether the first lists are wrongly empty
   public void breakWatches(Duration until, boolean emptyFirst) {
     processes.forEach(each -> each.breakWatches(until, emptyFirst));
   }

@@ -27,7 +27,8 @@ final class SimulatedScheduler implements Scheduler {
   private boolean dead;
   private long draws;
 
-  /// The reconcile for which code runs. Tasks inherit it, so that invariants can attribute writes.
+  /// The reconcile on whose behalf code is running. Tasks inherit it, so that invariants can
+  /// attribute writes.
   record Cause(String nodeWright, Instant decidedAt) {}
 
   SimulatedScheduler(EventQueue queue, SeededRandom random) {
@@ -88,7 +89,8 @@ final class SimulatedScheduler implements Scheduler {
     return queue.after(delay, what, () -> call(what, callback));
   }
 
-  /// Runs a non-blocking callback as soon as the process is able to.
+  /// Runs a non-blocking callback now, or when the frozen process resumes. A dead process runs
+  /// nothing.
   void call(String what, Runnable callback) {
     if (queue.now().isBefore(frozenUntil)) {
       queue.at(frozenUntil, what, () -> call(what, callback));

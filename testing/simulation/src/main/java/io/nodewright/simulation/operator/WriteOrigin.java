@@ -2,14 +2,14 @@ package io.nodewright.simulation.operator;
 
 import java.time.Instant;
 
-/// When the write that the API server serves at this moment was decided. A write may land long
-/// after its decision, and may only be checked by what could be known then.
+/// The decision time of the write that the API server is currently serving. A write may arrive long
+/// after its decision, and must be checked only against what was known then.
 public final class WriteOrigin {
 
   private Instant decidedAt = Instant.MAX;
   private Instant lastDecidedAt = Instant.MAX;
 
-  /// When it was decided; the far future while no operator writes.
+  /// When the write was decided; [Instant#MAX] while no operator write is being served.
   public Instant decidedAt() {
     return decidedAt;
   }

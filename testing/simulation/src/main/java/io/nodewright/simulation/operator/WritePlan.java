@@ -1,7 +1,7 @@
 package io.nodewright.simulation.operator;
 
-/// What is to happen at the writes of operators, counted over all of them from the beginning of a
-/// run: so each write of a run can be hit in turn.
+/// Injects a crash or a lost response at one chosen write. Writes are numbered across all operator
+/// processes of a run, so each can be targeted in turn.
 public final class WritePlan {
 
   private final long hit;
@@ -14,25 +14,24 @@ public final class WritePlan {
     this.fate = fate;
   }
 
-  /// Nothing happens.
+  /// Injects no fault.
   public static WritePlan none() {
     return new WritePlan(-1, Fate.GOES_ON);
   }
 
-  /// One write is hit.
+  /// Injects the fault at one write.
   ///
-  /// @param number of the write, from 0
-  /// @param fate what happens to it
+  /// @param number the write's index, from 0
   public static WritePlan hitting(long number, Fate fate) {
     return new WritePlan(number, fate);
   }
 
-  /// How many writes were begun.
+  /// How many writes the operator has attempted.
   public long writes() {
     return writes;
   }
 
-  /// Says how a process dies.
+  /// Sets the action that kills the process.
   public void onDeath(Runnable act) {
     death = act;
   }
@@ -47,13 +46,13 @@ public final class WritePlan {
 
   /// What happens to a write.
   public enum Fate {
-    /// It is sent.
+    /// The write is sent normally.
     GOES_ON,
-    /// The process dies before it is sent.
+    /// The process dies before sending the write.
     DIES_BEFORE,
-    /// The process dies when it is stored and before the answer.
+    /// The process dies after the write is stored, before the response arrives.
     DIES_AFTER,
-    /// It is stored, and no answer comes.
+    /// The write is stored, but the response is lost.
     ANSWER_IS_LOST
   }
 }

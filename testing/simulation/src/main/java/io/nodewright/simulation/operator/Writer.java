@@ -2,7 +2,8 @@ package io.nodewright.simulation.operator;
 
 import java.util.Optional;
 
-/// Names under which operators write: of the process, and of the NodeWright that it writes for.
+/// Builds and parses the client names of operator writes, such as `operator-1/alpha`: the process,
+/// then the NodeWright being reconciled.
 public final class Writer {
 
   private static final String OPERATOR = "operator-";
@@ -17,23 +18,22 @@ public final class Writer {
     return instance + "/" + nodeWright;
   }
 
-  /// Whether an operator wrote.
   public static boolean isOperator(String who) {
     return who.startsWith(OPERATOR);
   }
 
-  /// The process of the operator that wrote.
+  /// The process part of the name, such as `operator-1`.
   public static String process(String who) {
     int slash = who.indexOf('/');
     return slash < 0 ? who : who.substring(0, slash);
   }
 
-  /// The number of that process: each that begins has a higher one than those before.
+  /// The process number. Processes are numbered in the order in which they start.
   public static int number(String who) {
     return Integer.parseInt(process(who).substring(OPERATOR.length()));
   }
 
-  /// The NodeWright that an operator wrote for; empty when it was nobody of ours.
+  /// The NodeWright part of the name; empty if the client is not an operator.
   public static Optional<String> nodeWright(String who) {
     int slash = who.indexOf('/');
     return isOperator(who) && slash > 0 ? Optional.of(who.substring(slash + 1)) : Optional.empty();

@@ -1,4 +1,4 @@
-/// Runs the production controller in the simulated cluster: implementations of its two ports, and
+/// Runs the production controller in the simulated cluster: implementations of its ports, and
 /// operator processes that crash, freeze and fail over.
 @NullMarked
 package io.nodewright.simulation.operator;

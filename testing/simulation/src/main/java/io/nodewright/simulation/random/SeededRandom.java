@@ -3,21 +3,19 @@ package io.nodewright.simulation.random;
 import java.time.Duration;
 import java.util.List;
 
-/// Randomness without memory: an answer depends on the seed, the topic and the keys, and on nothing
-/// that was asked before. So taking one thing out of a scenario leaves the luck of all others as it
-/// was. Answers are equal on every machine.
-///
-/// @param seed equal seeds give equal answers
+/// A stateless random source. Each value depends only on the seed, the topic and the keys, so
+/// removing one part of a scenario leaves all other draws unchanged. Values are the same on every
+/// machine.
 public record SeededRandom(long seed) {
 
   private static final long GOLDEN = 0x9E37_79B9_7F4A_7C15L;
   private static final long FNV_OFFSET = 0xCBF2_9CE4_8422_2325L;
   private static final long FNV_PRIME = 0x100_0000_01B3L;
 
-  /// A number from 0 to below `range`.
+  /// A number from 0 (inclusive) to `range` (exclusive).
   ///
-  /// @param topic what is asked
-  /// @param keys about which; texts, numbers or enums
+  /// @param topic names the decision being made
+  /// @param keys distinguish draws within a topic: strings, numbers or enums
   public int roll(int range, String topic, Object... keys) {
     if (range < 1) {
       throw new IllegalArgumentException("range: %d; at least 1".formatted(range));
@@ -25,23 +23,21 @@ public record SeededRandom(long seed) {
     return (int) Math.floorMod(bits(topic, keys), (long) range);
   }
 
-  /// Whether something happens that happens so often.
-  ///
-  /// @param chance from 0 to 1
+  /// Returns true with the given probability, from 0 to 1.
   public boolean happens(double chance, String topic, Object... keys) {
     return (bits(topic, keys) >>> 11) * 0x1.0p-53 < chance;
   }
 
-  /// A time span, in whole milliseconds.
+  /// A duration in whole milliseconds.
   ///
-  /// @param least included
-  /// @param most not included, unless it equals `least`
+  /// @param least inclusive
+  /// @param most exclusive, unless it equals `least`
   public Duration between(Duration least, Duration most, String topic, Object... keys) {
     int width = Math.toIntExact(most.minus(least).toMillis());
     return width <= 0 ? least : least.plusMillis(roll(width, topic, keys));
   }
 
-  /// One of a list.
+  /// A random element of the list.
   public <T> T pick(List<T> of, String topic, Object... keys) {
     return of.get(roll(of.size(), topic, keys));
   }
@@ -51,7 +47,7 @@ public record SeededRandom(long seed) {
     return new SeededRandom(bits(topic, keys));
   }
 
-  /// 64 bits that look random.
+  /// 64 pseudo-random bits.
   public long bits(String topic, Object... keys) {
     long hash = mixed(seed + GOLDEN);
     hash = mixed(hash ^ hashed(topic));

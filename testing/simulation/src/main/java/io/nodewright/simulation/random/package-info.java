@@ -1,4 +1,4 @@
-/// Randomness that is a function of the seed and of what is asked, never of what was asked before.
+/// Stateless randomness: each value is a function of the seed and a key, never of earlier draws.
 @NullMarked
 package io.nodewright.simulation.random;
 

@@ -1,6 +1,7 @@
 package io.nodewright.simulation.run;
 
-/// Exceptions as violations show them: what, and where first in our code.
+/// Formats an exception for a violation message: its root cause and the first stack frames in this
+/// project.
 final class Bug {
 
   private static final int MOST_FRAMES = 6;

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a change changed, in a few words; empty for what nobody wants to read, such as heartbeats.
+/// Summarizes a stored change for the timeline. The summary is empty for noise such as heartbeats.
 final class ChangeText {
 
   private ChangeText() {}

@@ -8,10 +8,11 @@ import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.scenario.Scenario;
 import java.util.List;
 
-/// V-crash: a run in which the operator dies at one write, before or after it is stored, or in
-/// which the answer of one write is lost, ends as the run without that. Well defined where edits
-/// wait for the world to settle, so scenarios are run undisturbed here; other runs have deaths at
-/// any moment, and V-live checks their ends.
+/// V-crash: a run in which the operator dies just before or after one write, or loses one response,
+/// ends in the same state as the run without that fault.
+///
+/// Scenarios run here without their disturbances, whose results would depend on timing. Other runs
+/// crash at arbitrary times, and V-live checks those.
 final class CrashComparison {
 
   private static final String ID = "V-crash";
@@ -26,9 +27,7 @@ final class CrashComparison {
     this.findings = findings;
   }
 
-  /// Compares some of a scenario's writes, drawn; over many seeds, all kinds of writes.
-  ///
-  /// @param samples how many
+  /// Injects a fault at each of `samples` randomly chosen writes, in separate runs.
   void sample(Scenario made, int samples) {
     Scenario scenario = made.with(List.of());
     SeededRandom random = new SeededRandom(made.seed()).part("crash");

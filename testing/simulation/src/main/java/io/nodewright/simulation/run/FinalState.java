@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What counts of a world in its end: records without their restarts, statuses, config, hosts. Two
-/// runs that came to the same have equal ones. `rebooted_<nw>` does not count: it tells whether a
-/// reset found a reboot recorded already or not yet. Nor does the mark of a cordon that is to stay:
-/// it tells whether people uncordoned the node before or after that. `rollout_<nw>` depends on
-/// which node happened to start first.
+/// The state at the end of a run, for comparing runs: node annotations without restart counts,
+/// statuses, ConfigMaps and hosts.
 ///
-/// @param facts by what they are about
+/// Annotations that depend on timing are omitted. `rebooted_<nw>` depends on whether a reboot was
+/// recorded before a reset, the runtime-required cordon on when a user uncordoned the node, and
+/// `rollout_<nw>` on which node started first.
+///
+/// @param facts the values, keyed by the object that they describe
 public record FinalState(SortedMap<String, String> facts) {
 
-  /// Copies the facts.
   public FinalState {
     facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
   }
@@ -82,7 +82,7 @@ public record FinalState(SortedMap<String, String> facts) {
         : annotation.getValue();
   }
 
-  /// The facts that another state has otherwise, as one text; empty when there are none.
+  /// Describes how the other state differs; empty if they are equal.
   public String difference(FinalState other) {
     StringBuilder text = new StringBuilder();
     SortedMap<String, String> all = new TreeMap<>(facts);

@@ -7,20 +7,19 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Notices when something goes round and round: more happens in a minute of virtual time than any
-/// rollout needs. Tells what it was that looped.
+/// Detects hot loops: more events in a minute of virtual time than any rollout needs.
 final class HotLoop {
 
-  /// The id under which it is reported.
+  /// The invariant id under which a hot loop is reported.
   static final String ID = "no-hot-loop";
 
   private static final Duration SPAN = Duration.ofMinutes(1);
 
-  /// Of one node for one NodeWright: a stage brings about 150 events, and one that hurries is over
-  /// in three seconds.
+  /// The limit for each node and NodeWright. A stage causes about 150 events, and takes at least
+  /// three seconds.
   private static final long MOST_OF_A_NODE = 3_000;
 
-  /// From there on events are counted by name.
+  /// Above this count, events are also counted by name for the report.
   private final long suspicious;
 
   private final long most;
@@ -28,16 +27,12 @@ final class HotLoop {
   private Instant end = Instant.MIN;
   private long steps;
 
-  /// @param nodes of the fleet
-  /// @param nodeWrights that it is to run
   HotLoop(int nodes, int nodeWrights) {
     most = 6_000L + MOST_OF_A_NODE * nodes * nodeWrights;
     suspicious = most - most / 4;
   }
 
-  /// The next event of an event queue is about to run.
-  ///
-  /// @return whether there are too many
+  /// Counts the queue's next event, and returns whether the limit is exceeded.
   boolean tooManyWith(EventQueue queue) {
     if (!queue.now().isBefore(end)) {
       end = queue.now().plus(SPAN);
@@ -51,7 +46,7 @@ final class HotLoop {
     return steps > most;
   }
 
-  /// What looped: the events that happened most often of late.
+  /// Lists the most frequent recent events.
   String told() {
     StringBuilder told =
         new StringBuilder("%d events within a minute; the last ones:".formatted(steps));

@@ -17,9 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/// V-isolation: a node whose steps always fail and whose record is spoilt holds no other node up,
-/// and a NodeWright that fails everywhere none that comes before it, where every node may run at
-/// once: at a moment when a sound fleet is complete, all others are.
+/// V-isolation: without budgets or barriers, a node with failing steps and corrupt state delays no
+/// other node. Likewise, a NodeWright that fails everywhere delays no earlier one. Healthy nodes
+/// must complete within 30 seconds of their time in a run without faults.
 final class IsolationComparison {
 
   private static final String ID = "V-isolation";
@@ -37,8 +37,8 @@ final class IsolationComparison {
     this.findings = findings;
   }
 
-  /// Compares a scenario's fleet to itself with one sick node, and with every NodeWright sick but
-  /// the first in order; nothing where there is no other node.
+  /// Compares a healthy run with one in which one node is broken and every NodeWright but the first
+  /// fails everywhere. Does nothing for a single node.
   void compare(Scenario scenario) {
     if (scenario.nodes().size() < 2) {
       return;
@@ -65,8 +65,8 @@ final class IsolationComparison {
     }
   }
 
-  /// The same without what ties nodes together on purpose: budgets, policies, barriers, and Pods,
-  /// which go from a node that is drained to the next one.
+  /// Removes everything that couples nodes by design: budgets, policies, barriers, and workloads,
+  /// which move from one drained node to the next.
   private static Scenario untied(Scenario from) {
     return new Scenario(
         from.seed(),
@@ -98,7 +98,7 @@ final class IsolationComparison {
     return progress;
   }
 
-  /// @param first the NodeWright that is sick on that node alone; others are everywhere
+  /// Makes the NodeWright `first` fail on that node only, and all others fail everywhere.
   private static List<Disturbance> sickness(Scenario made, String first, String node) {
     List<Disturbance> all = new ArrayList<>();
     for (NodeWright each : made.nodeWrights()) {

@@ -8,16 +8,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// What the command line asks for.
+/// The simulator's command-line options.
 ///
-/// @param seeds how many
-/// @param from the first
-/// @param one one seed alone, with its timeline; negative for none
-/// @param without disturbances of that seed that are left out
-/// @param report whether counts are printed
-/// @param most seeds are left out once so many failed
-/// @param mutant the safeguard that is left out; null for none
-/// @param mix of what kind the scenarios are
+/// @param seeds the number of seeds
+/// @param from the first seed
+/// @param one the single seed whose timeline to print; negative for none
+/// @param without ids of the disturbances to omit from that seed
+/// @param report whether to print coverage counts
+/// @param most the number of failing seeds after which to stop
+/// @param mutant the safeguard to disable; null for none
 record Options(
     long seeds,
     long from,
@@ -28,9 +27,9 @@ record Options(
     @Nullable Safeguard mutant,
     Mix mix) {
 
-  /// Reads arguments.
+  /// Parses the command line.
   ///
-  /// @throws IllegalArgumentException naming the wrong one
+  /// @throws IllegalArgumentException with a message that names the invalid argument
   static Options of(List<String> arguments) {
     Options options = new Options(200, 0, -1, Set.of(), false, 5, null, Mix.ALL);
     for (int i = 0; i < arguments.size(); i++) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/// Says now and then how far a long run is. Short runs say nothing. For use by several threads.
+/// Prints progress every ten seconds during a long run. Thread-safe.
 final class ProgressLine implements AutoCloseable {
 
   private static final Duration EVERY = Duration.ofSeconds(10);
@@ -17,14 +17,14 @@ final class ProgressLine implements AutoCloseable {
   private final AtomicLong failed = new AtomicLong();
   private final Thread speaker;
 
-  /// @param all seeds that are to run
+  /// @param all the total number of seeds
   ProgressLine(Consumer<String> lines, long all) {
     this.lines = lines;
     this.all = all;
     this.speaker = Thread.ofPlatform().daemon().name("progress").start(this::speak);
   }
 
-  /// A seed is through.
+  /// Counts a finished seed.
   void through(boolean right) {
     through.incrementAndGet();
     if (!right) {
@@ -32,7 +32,6 @@ final class ProgressLine implements AutoCloseable {
     }
   }
 
-  /// Falls silent.
   @Override
   public void close() {
     speaker.interrupt();
@@ -53,7 +52,7 @@ final class ProgressLine implements AutoCloseable {
                 through.get() / seconds));
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // closed
+      Thread.currentThread().interrupt(); // stopped by close()
     }
   }
 }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /// coverage gap.
 public final class Report {
 
-  /// Invariants that a long run must meet.
+  /// The invariants that a long run must check at least once.
   private static final List<String> INVARIANTS =
       List.of(
           "V-budget",
@@ -25,7 +25,7 @@ public final class Report {
           "V-stop",
           "V-spec",
           "node-order",
-          "R9",
+          "V-toleration",
           "V-once",
           "V-dag",
           "V-hold",
@@ -35,19 +35,19 @@ public final class Report {
           "V-quiet",
           "V-live",
           "V-size",
-          "LX1",
-          "LX2",
-          "LX4",
-          "LX7",
-          "LX9",
-          "LX10",
-          "LX11",
-          "LX12",
-          "LX13",
-          "LX15",
-          "LX16");
+          "V-new-record",
+          "V-complete",
+          "V-one-job",
+          "V-uninstall-start",
+          "V-hold-stage",
+          "V-leftover",
+          "V-configmap",
+          "V-erroring",
+          "V-own-keys",
+          "V-uninstalled",
+          "V-generation");
 
-  /// Faults that a long run must meet.
+  /// The faults that a long run must inject at least once.
   private static final List<String> FAULTS =
       List.of(
           "slow request",
@@ -129,23 +129,20 @@ public final class Report {
   private final FaultCounts faults = new FaultCounts();
   private final SortedMap<String, Long> checked = new TreeMap<>();
 
-  /// Takes the counts of a run in.
   void add(FaultCounts of) {
     faults.add(of);
   }
 
-  /// Takes the checks of a run in.
   void add(Findings of) {
     of.checked().forEach((id, count) -> checked.merge(id, count, Long::sum));
   }
 
-  /// Takes the counts of many runs in.
   void add(Report of) {
     faults.add(of.faults);
     of.checked.forEach((id, count) -> checked.merge(id, count, Long::sum));
   }
 
-  /// All counts, one a line.
+  /// All counts, one per line.
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add("faults and user actions:");
@@ -155,7 +152,7 @@ public final class Report {
     return lines;
   }
 
-  /// What was never met.
+  /// The invariants that were never checked and the faults that were never injected.
   List<String> zeros() {
     List<String> zeros = new ArrayList<>();
     for (String id : INVARIANTS) {

@@ -26,25 +26,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// One run of a scenario, from its beginning to the peace after its calm: disturbed until the calm,
-/// then put right, then settled within a bound (V-live), then quiet (V-quiet). Ends at the first
-/// violation.
+/// One run of a scenario. It injects the disturbances, repairs everything, and then requires the
+/// cluster to converge in time (V-live) and the operator to stop writing (V-quiet). It ends at the
+/// first violation.
 public final class Run {
 
-  /// From the calm to a settled world, at most: failed Jobs live up to ten minutes, attempts up to
-  /// two.
+  /// The time allowed for convergence after the faults end. Failed Jobs are kept for up to ten
+  /// minutes, and an attempt takes up to two.
   private static final Duration LIVE = Duration.ofMinutes(90);
 
-  /// So much longer for each node and NodeWright: in a large fleet one may come after the other.
+  /// Extra time for each node and NodeWright, since they may have to run one after another.
   private static final Duration LIVE_EACH = Duration.ofMinutes(3);
 
-  /// What was begun before the calm ends: machines come back, pauses are over.
+  /// The time for earlier actions to finish after the faults end, such as reboots and back-offs.
   private static final Duration PENDING = Duration.ofSeconds(100);
 
   private static final Duration LOOK = Duration.ofSeconds(2);
   private static final Duration REPAIR = Duration.ofMinutes(5);
 
-  /// From a settled world to the last writes that follow from it.
+  /// The time allowed for final writes after the cluster has converged.
   private static final Duration STRAGGLERS = Duration.ofSeconds(15);
 
   private static final Duration QUIET = Duration.ofMinutes(25);
@@ -141,7 +141,7 @@ public final class Run {
     world.calm();
   }
 
-  /// @return false when a violation ended the run
+  /// Runs all events up to that time, and returns false if an invariant was violated.
   private boolean runUntil(Instant when) {
     EventQueue queue = world.queue();
     while (queue.isDueBy(when)) {
@@ -271,12 +271,12 @@ public final class Run {
     invariants.decided(at, decision);
   }
 
-  /// What came of a run.
+  /// The result of a run.
   ///
-  /// @param end the world as it is in the end, for comparisons of runs
-  /// @param hosts what the specs govern on the hosts in the end
-  /// @param writes how many writes operators began
-  /// @param fingerprint of all that happened; equal runs have equal ones
+  /// @param end the final state, for comparing runs
+  /// @param hosts the final state of each package on each host
+  /// @param writes how many writes the operator attempted
+  /// @param fingerprint a hash of all stored changes, which is equal for identical runs
   public record Outcome(
       Scenario scenario,
       Findings findings,

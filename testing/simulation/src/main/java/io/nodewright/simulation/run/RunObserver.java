@@ -7,7 +7,8 @@ import io.nodewright.simulation.server.Change;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Is told of all that happens in a run, in order. This one keeps a fingerprint alone.
+/// Receives everything that happens in a run, in order. This class itself only computes a
+/// fingerprint.
 public class RunObserver {
 
   private static final long PRIME = 0x100_0000_01B3L;
@@ -16,12 +17,11 @@ public class RunObserver {
 
   private Instant begin = Instant.EPOCH;
 
-  /// The run begins.
   void began(Instant at) {
     begin = at;
   }
 
-  /// A change was stored.
+  /// Called for each change that the API server stores.
   void changed(Change<?> change) {
     mix(change.at().toEpochMilli());
     mix(change.who().hashCode());
@@ -30,26 +30,25 @@ public class RunObserver {
     mix(change.number());
   }
 
-  /// Somebody did something, or tried to.
+  /// Called for each user action. `done` is false if it was rejected or had no effect.
   void action(Instant at, Disturbance.Act act, boolean done) {}
 
-  /// Everything is put right.
+  /// Called when the faults end and everything is repaired.
   void calm(Instant at) {}
 
-  /// Something happened in a run of a stage.
+  /// Called when a stage starts, finishes its work or passes its checks on a host.
   void ran(Instant at, String node, Host.Moment moment, Host.StageRun run) {}
 
-  /// A reconcile decided.
+  /// Called with the decision of each reconcile.
   void decided(Instant at, Decision decision) {}
 
-  /// The run is over.
   void ended(Instant at) {}
 
   long fingerprint() {
     return fingerprint;
   }
 
-  /// From the beginning of a run to that time.
+  /// The time elapsed between the start of the run and `at`.
   Duration since(Instant at) {
     return Duration.between(begin, at);
   }

@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
 
-/// Whose turn it is: hands out a range of seeds, window by window, the largest scenarios of a
-/// window first. One that takes a second never is the last, with all other cores idle. For use by
-/// several threads.
+/// Hands out a range of seeds in windows, with the largest scenarios of each window first. That
+/// keeps a slow seed from running last while the other cores are idle. Thread-safe.
 final class SeedQueue {
 
   private static final int WINDOW = 2_000;
@@ -20,15 +19,13 @@ final class SeedQueue {
   private final Queue<Long> window = new ArrayDeque<>();
   private long next;
 
-  /// @param from the first seed
-  /// @param count how many
   SeedQueue(Mix mix, long from, long count) {
     this.mix = mix;
     this.next = from;
     this.end = from + count;
   }
 
-  /// The next seed; empty when all were handed out.
+  /// The next seed; empty once all have been handed out.
   synchronized OptionalLong next() {
     if (window.isEmpty()) {
       fill();
@@ -42,7 +39,7 @@ final class SeedQueue {
     while (next < end && seeds.size() < WINDOW) {
       seeds.add(next++);
     }
-    seeds.sort(Comparator.comparing(mix::size).reversed()); // stable: else in their order
+    seeds.sort(Comparator.comparing(mix::size).reversed()); // a stable sort keeps ties in order
     window.addAll(seeds);
   }
 }

@@ -8,20 +8,19 @@ import io.nodewright.simulation.scenario.Scenario;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// All that is done with one seed: its run, and for some seeds comparisons of runs.
+/// Runs one seed's scenario and, for some seeds, the crash and isolation comparisons.
 public final class SeedRun {
 
-  /// One seed in so many is compared with runs in which the operator dies.
+  /// One in this many seeds also gets a [CrashComparison].
   private static final int CRASHES = 100;
 
-  /// One seed in so many is compared with a run that has a sick node.
+  /// One in this many seeds also gets an [IsolationComparison].
   private static final int ISOLATIONS = 100;
 
   private static final int SAMPLES = 2;
 
   private SeedRun() {}
 
-  /// Runs the scenario of a seed.
   public static Result of(Scenario scenario, Safeguards safeguards) {
     long seed = scenario.seed();
     Result result = once(scenario, safeguards, new RunObserver());
@@ -29,7 +28,7 @@ public final class SeedRun {
     if (result.right() && Math.floorMod(seed, CRASHES) == 0) {
       new CrashComparison(safeguards, compared).sample(scenario, SAMPLES);
     }
-    // Under a MaintenancePolicy a sick node is meant to hold the others.
+    // Under a MaintenancePolicy, a broken node is meant to block the others.
     if (result.right()
         && Math.floorMod(seed, ISOLATIONS) == 1
         && scenario.maintenance().limits().isEmpty()) {
@@ -38,7 +37,7 @@ public final class SeedRun {
     return result;
   }
 
-  /// Runs the scenario, and compares it only with the same scenario without its status wipes.
+  /// Runs the scenario, followed by only the [StatusComparison].
   static Result once(Scenario scenario, Safeguards safeguards, RunObserver observer) {
     Run.Outcome outcome = Run.of(scenario, safeguards, WritePlan.none(), observer);
     Findings compared = new Findings();
@@ -46,10 +45,10 @@ public final class SeedRun {
     return new Result(scenario.seed(), outcome.findings(), compared, outcome.faults());
   }
 
-  /// What came of a seed.
+  /// The result of one seed.
   ///
-  /// @param run of its run
-  /// @param compared of its comparisons
+  /// @param run the findings of its main run
+  /// @param compared the findings of its comparisons
   public record Result(long seed, Findings run, Findings compared, FaultCounts faults) {
 
     /// Whether every invariant held.
@@ -64,7 +63,7 @@ public final class SeedRun {
 
     /// The first violation.
     ///
-    /// @throws java.util.NoSuchElementException when there is none
+    /// @throws java.util.NoSuchElementException if there is none
     public Findings.Violation first() {
       return violations().getFirst();
     }

@@ -7,27 +7,26 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Makes a failing scenario small: takes its disturbances out one by one, for as long as the same
-/// invariant is violated without them. It gives up after [#MOST_TRIES] runs or [#LONGEST], with
-/// what it has until then.
+/// Minimizes a failing scenario by removing disturbances one at a time, as long as the same
+/// invariant is still violated. After [#MOST_TRIES] runs or [#LONGEST], it returns the best result
+/// so far.
 public final class Shrinker {
 
-  /// Runs that are made for one scenario, at most.
   static final int MOST_TRIES = 60;
 
-  /// Time of the wall after which no further run is begun.
+  /// The wall-clock time after which no further run starts.
   static final Duration LONGEST = Duration.ofSeconds(20);
 
   private final Safeguards safeguards;
 
-  /// @param safeguards those under which the scenario fails
+  /// @param safeguards the safeguards with which the scenario fails
   public Shrinker(Safeguards safeguards) {
     this.safeguards = safeguards;
   }
 
-  /// The ids of disturbances that can be left out, all together.
+  /// The ids of the disturbances that can all be removed together.
   ///
-  /// @param invariant id of the one that is violated
+  /// @param invariant the id of the invariant that must still be violated
   public Set<Integer> leftOut(Scenario failing, String invariant) {
     long begun = System.nanoTime();
     int tries = 0;

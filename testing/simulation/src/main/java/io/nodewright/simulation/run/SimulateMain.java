@@ -9,14 +9,14 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// `nodewright simulate`: runs seeds, tells what does not hold, and shows single runs.
+/// `nodewright simulate`: runs many seeds and reports violations, or prints the timeline of one.
 public final class SimulateMain {
 
-  /// From so many seeds on counts are printed.
+  /// With at least this many seeds, coverage counts are printed.
   private static final long LONG = 5_000;
 
-  /// From so many seeds on a zero among the counts is a failure: what is rarest comes a dozen
-  /// times.
+  /// With at least this many seeds, a coverage count of zero fails the run. The rarest fault then
+  /// occurs about a dozen times.
   private static final long ALL_MET = 50_000;
 
   private static final int WRONG_USE = 2;
@@ -44,9 +44,9 @@ public final class SimulateMain {
     this.out = out;
   }
 
-  /// Ends the process with 0 when all seeds held, 1 on a violation, 2 on wrong use.
+  /// Exits with 0 if all seeds pass, 1 on a violation, and 2 on a usage error.
   public static void main(String[] arguments) {
-    // The controller's log lines would carry wall-clock times and mix all seeds.
+    // Disable logging: the controller's lines would have wall-clock times and interleave all seeds.
     System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
     System.setProperty("slf4j.internal.verbosity", "WARN");
     System.exit(new SimulateMain(System.out).run(List.of(arguments)));
@@ -130,14 +130,14 @@ public final class SimulateMain {
     return tally.failed().isEmpty() && zeros.isEmpty() ? 0 : 1;
   }
 
-  /// Tells of a seed that failed: what does not hold at once, what matters of its disturbances when
-  /// that is known. Others run and are told of meanwhile.
+  /// Prints a failed seed's violation at once, and its minimized disturbances after shrinking.
+  /// Other seeds keep running and printing in the meantime.
   private void tell(SeedRun.Result result, Options options) {
     var first = result.first();
     out.println(
         "seed %d: %s at %s: %s".formatted(result.seed(), first.id(), first.at(), first.sentence()));
     if (result.compared().broken() && !first.id().equals(StatusComparison.ID)) {
-      return; // it was another scenario that failed
+      return; // a derived scenario failed, which the seed alone cannot replay
     }
     Scenario whole = options.mix().scenario(result.seed());
     Set<Integer> needless = new Shrinker(options.safeguards()).leftOut(whole, first.id());
@@ -153,7 +153,7 @@ public final class SimulateMain {
     String same =
         (options.mix() == Mix.ALL ? "" : " --only " + options.mix().word())
             + (options.mutant() == null ? "" : " --mutant " + options.mutant().word());
-    // In one piece, for others print too.
+    // A single call, so that other threads' output is not interleaved.
     out.print(
         "seed %d fails with these disturbances:%n%s  replay: ./nodewright simulate --seed %d%s%s%n"
             .formatted(result.seed(), needed, result.seed(), without, same));

@@ -12,27 +12,24 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/// Runs a range of seeds over all cores. Runs share nothing, so their number changes nothing.
+/// Runs a range of seeds in parallel. Runs share no state, so the thread count does not affect
+/// their results.
 public final class Simulator {
 
   private final Safeguards safeguards;
   private final int threads;
   private final Mix mix;
 
-  /// @param threads how many runs at a time
-  /// @param mix of what kind the scenarios are
   public Simulator(Safeguards safeguards, int threads, Mix mix) {
     this.safeguards = safeguards;
     this.threads = threads;
     this.mix = mix;
   }
 
-  /// Runs seeds.
+  /// Runs `count` seeds, starting at `from`.
   ///
-  /// @param mostViolations seeds are left out once so many failed
-  /// @param watcher told of each seed, when it is through, by the thread that ran it: several may
-  ///   be told at a time, and none waits for another
-  /// @return what came of those that ran
+  /// @param mostViolations the number of failing seeds after which no more are started
+  /// @param watcher called concurrently with each result, on the thread that ran the seed
   public Tally run(long from, long count, int mostViolations, Consumer<SeedRun.Result> watcher) {
     SeedQueue seedQueue = new SeedQueue(mix, from, count);
     AtomicLong failed = new AtomicLong();

@@ -8,19 +8,18 @@ import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import java.util.List;
 
-/// V-status: a run in which statuses are erased breaks no invariant that holds without that, and
-/// ends with the same hosts.
+/// V-status: erasing statuses breaks no invariant and does not change the final state of the hosts.
 ///
-/// Erasing a status may cost time, so later user actions can meet another state: admission may
-/// refuse one, or a deselected node may keep an older version. Hosts are therefore compared where
-/// both runs end with the same spec for them.
+/// Erasing a status may cost time, so later user actions can have different results: admission may
+/// reject one, or a deselected node may keep an older version. Hosts are therefore compared only
+/// where both runs end with the same spec for them.
 final class StatusComparison {
 
   static final String ID = "V-status";
 
   private StatusComparison() {}
 
-  /// Runs the scenario again without its wipes, if it has any.
+  /// Runs the scenario again without the actions that erase statuses, if it has any.
   static void compare(Run.Outcome wiped, Safeguards safeguards, Findings findings) {
     Scenario scenario = wiped.scenario();
     List<Disturbance> others =

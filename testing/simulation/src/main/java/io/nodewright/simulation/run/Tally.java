@@ -6,15 +6,14 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What came of many seeds: the counts of all, and those that failed. Nothing else is kept of a
-/// seed that held, so that a run of any length fits into memory.
+/// The combined results of many seeds. Only the counts of a passing seed are kept, so a run of any
+/// length fits in memory.
 public final class Tally {
 
   private final Report report = new Report();
   private final SortedMap<Long, SeedRun.Result> failed = new TreeMap<>();
   private long seeds;
 
-  /// Takes one seed in.
   void add(SeedRun.Result result) {
     seeds++;
     report.add(result.faults());
@@ -25,7 +24,6 @@ public final class Tally {
     }
   }
 
-  /// Takes those of another one in.
   void add(Tally other) {
     seeds += other.seeds;
     report.add(other.report);
@@ -37,7 +35,7 @@ public final class Tally {
     return seeds;
   }
 
-  /// Those that failed, by seed.
+  /// The failed seeds, in ascending order.
   public Collection<SeedRun.Result> failed() {
     return Collections.unmodifiableCollection(failed.values());
   }
@@ -54,7 +52,7 @@ public final class Tally {
     return seeds;
   }
 
-  /// What they met.
+  /// The fault and invariant coverage of all seeds.
   public Report report() {
     return report;
   }

@@ -24,7 +24,6 @@ public final class Timeline extends RunObserver {
   private final Consumer<String> lines;
   private final Map<String, String> verdicts = new HashMap<>();
 
-  /// @param lines told of each line
   public Timeline(Scenario scenario, Consumer<String> lines) {
     this.lines = lines;
     lines.accept("seed " + scenario.seed() + ", " + scenario.settings());

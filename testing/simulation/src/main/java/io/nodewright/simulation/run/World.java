@@ -33,7 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// The cluster of one run, with its operator and its people, wired together and standing still.
+/// Wires together the cluster, operator and users of one run.
 public final class World {
 
   private static final String AGENT_IMAGE = "example/agent:7.0.0";
@@ -51,10 +51,6 @@ public final class World {
   private final Workloads workloads;
   private final HostListener hosts;
 
-  /// @param safeguards what of the operator's shell is kept
-  /// @param plan what is to happen at single writes of operators
-  /// @param decisions told of each decision
-  /// @param hosts told of each run of a stage
   World(
       Scenario scenario,
       Safeguards safeguards,
@@ -94,7 +90,7 @@ public final class World {
     users = new Users(scenario, cluster, this::addMachine, operators, queue, counts);
   }
 
-  /// Puts everything down that the scenario has, but for what happens at its calm.
+  /// Creates the scenario's initial objects, and starts the workloads and the operator.
   void begin() {
     scenario
         .nodes()
@@ -137,7 +133,7 @@ public final class World {
     return users;
   }
 
-  /// Everything is put right.
+  /// Repairs everything once the faults have ended.
   void calm() {
     users.calm();
     workloads.calm();
@@ -147,13 +143,14 @@ public final class World {
     }
   }
 
-  /// Later, while it is not settled: what people do again and again until it is.
+  /// Repeats the repairs that may be needed again while the cluster is converging.
   void calmAgain() {
     users.calmAgain();
     workloads.calmAgain();
   }
 
-  /// A mutant's operator is blind to one rule, which the invariants still expect.
+  /// Omits the rule that a mutant disables, so that the operator ignores it while the invariants
+  /// still expect it.
   private MaintenancePolicy policy(Maintenance.Limit limit) {
     MaintenancePolicy policy = new MaintenancePolicy();
     policy.getMetadata().setName(limit.name());
@@ -210,10 +207,9 @@ public final class World {
         safeguards);
   }
 
-  /// Told of runs of stages on hosts.
+  /// Observes the stage runs on all hosts.
   @FunctionalInterface
   interface HostListener {
-    /// Something happened on the machine of that node.
     void happened(String node, Host.Moment moment, Host.StageRun run);
   }
 }

@@ -1,5 +1,5 @@
-/// Runs scenarios: one, with its trace; many, over all cores; a failing one made small. What is
-/// checked is in `invariant`, what happens in `scenario`.
+/// Runs scenarios, singly with a timeline or many in parallel, and minimizes those that fail. The
+/// `scenario` package defines what happens, and `invariant` what is checked.
 @NullMarked
 package io.nodewright.simulation.run;
 

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Makes a small cluster in which a [ChangeSequence] has the most to get wrong: packages with
-/// config interrupts, often a MaintenancePolicy, and sometimes a barrier or the runtime-required
-/// taint. Most have no other faults, so that rollouts advance between the changes.
+/// Generates a small cluster in which a [ChangeSequence] is most likely to expose bugs: packages
+/// with config interrupts, often a MaintenancePolicy, and sometimes a barrier or the
+/// runtime-required taint. Most have no other faults, so that rollouts advance between the changes.
 final class ChangeGenerator {
 
   private static final List<String> INTERRUPTS =
@@ -54,7 +54,7 @@ final class ChangeGenerator {
         base.nodeWrights().stream().limit(2).map(this::configured).toList();
     if (nodeWrights.stream()
         .anyMatch(each -> NullDefaults.flag(each.getSpec().runtimeRequired(), false))) {
-      // The operator leaves no mark of its own on a node that registers with the taint.
+      // The operator adds no auto-taint annotation to a node that registers with the taint.
       disturbances.add(
           new Disturbance.Act(
               Disturbance.nextId(disturbances),

@@ -43,7 +43,7 @@ final class ChangeSequence {
     this.nextId = Disturbance.nextId(all);
   }
 
-  /// The scenario with that many changes, and long enough for them.
+  /// The scenario with that many changes added, and extended to cover them.
   Scenario with(int changes) {
     now = between(2, 90);
     for (int i = 0; i < changes; i++) {
@@ -147,7 +147,7 @@ final class ChangeSequence {
     }
   }
 
-  /// One `kubectl apply` of several manifests.
+  /// Edits several NodeWrights at the same time, like one `kubectl apply` of several manifests.
   private void editConfigAndUpgradeTheOthers() {
     Duration applied = now;
     editConfig();
@@ -179,7 +179,7 @@ final class ChangeSequence {
             : new UserAction.WipeStatus(nodeWright));
   }
 
-  /// The next action follows within a stage, within a node's turn, or within a rollout.
+  /// Adds an action, then advances the time by about a stage, one node's work or a whole rollout.
   private void next(UserAction action) {
     at(now, action);
     now = now.plus(between(0, pick(List.of(3, 15, 15, 70))));

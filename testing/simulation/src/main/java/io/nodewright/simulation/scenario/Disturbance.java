@@ -3,21 +3,21 @@ package io.nodewright.simulation.scenario;
 import java.time.Duration;
 import java.util.List;
 
-/// One thing that disturbs a run.
+/// A user action or a period of faults in a scenario.
 public sealed interface Disturbance {
 
-  /// Its number in its scenario.
+  /// Identifies the disturbance within its scenario, as in `--without`.
   int id();
 
-  /// When it is felt first, from the beginning of the run.
+  /// When it starts, relative to the start of the run.
   Duration from();
 
-  /// The lowest number above those of all given disturbances.
+  /// An id higher than those of all given disturbances.
   static int nextId(List<Disturbance> taken) {
     return taken.stream().mapToInt(Disturbance::id).max().orElse(-1) + 1;
   }
 
-  /// Somebody or something does something once.
+  /// A user action at one point in time.
   record Act(int id, Duration from, UserAction action) implements Disturbance {
     @Override
     public String toString() {
@@ -25,7 +25,7 @@ public sealed interface Disturbance {
     }
   }
 
-  /// Something goes wrong for a while.
+  /// A fault that is active for a period.
   record FaultWindow(int id, Duration from, Duration to, Fault fault) implements Disturbance {
     @Override
     public String toString() {

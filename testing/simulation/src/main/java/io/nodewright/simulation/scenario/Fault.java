@@ -2,92 +2,93 @@ package io.nodewright.simulation.scenario;
 
 import java.time.Duration;
 
-/// What may go wrong for a while. An empty name is for all.
+/// A fault that can be active for a period. An empty node, kind or object name matches all, and a
+/// `share` is a probability from 0 to 1.
 public sealed interface Fault {
 
-  /// The operator's requests take long.
+  /// The operator's requests are delayed by up to `most`.
   record SlowApi(Duration most) implements Fault {}
 
-  /// A share of the operator's requests is answered with an error.
+  /// Some of the operator's requests fail with that HTTP status.
   record ApiErrors(double share, int code) implements Fault {}
 
-  /// No request of the operator arrives.
+  /// None of the operator's requests reaches the API server.
   record Outage() implements Fault {}
 
-  /// A share of its writes is stored without an answer.
+  /// Some of the operator's writes are stored, but their responses are lost.
   record LostAnswers(double share) implements Fault {}
 
-  /// A share of its requests never arrives.
+  /// Some of the operator's requests never reach the API server.
   record LostRequests(double share) implements Fault {}
 
-  /// Its writes on one kind of object, or on one object, meet a conflict.
+  /// Some of the operator's patches of one kind, or of one object, fail with 409 Conflict.
   record Conflicts(String kind, String name, double share) implements Fault {}
 
-  /// Changes of a kind reach it late.
+  /// Watch events of a kind are delayed by up to `most`.
   record LateWatches(String kind, Duration most) implements Fault {}
 
-  /// Of several changes of an object only the last reaches it.
+  /// Watch events for the same object are coalesced, so that only the last is delivered.
   record MergedWatches(String kind, Duration lag) implements Fault {}
 
-  /// Changes of a kind reach it twice.
+  /// Some watch events of a kind are delivered twice.
   record RedeliveredWatches(String kind, Duration again) implements Fault {}
 
-  /// Its watch of a kind breaks now and then, and the first list after that is empty, wrongly.
+  /// The watch of a kind disconnects at random. With `emptyFirst`, the next list is wrongly empty.
   record BrokenWatches(String kind, double share, Duration until, boolean emptyFirst)
       implements Fault {}
 
-  /// A kubelet refuses Pods.
+  /// A kubelet rejects some Pods.
   record PodsRefused(String node, double share, String reason) implements Fault {}
 
-  /// A kubelet takes no notice of Pods.
+  /// A kubelet never reports a status for some Pods.
   record PodsIgnored(String node, double share) implements Fault {}
 
-  /// Pods of a node never finish their deletion.
+  /// Deleted Pods on a node stay in Terminating.
   record PodsStuck(String node) implements Fault {}
 
-  /// The API server lets no Pods of ours be created.
+  /// The API server rejects the Pods of all Jobs, as an exceeded quota does.
   record PodsForbidden() implements Fault {}
 
-  /// Images of which the name holds that text cannot be pulled.
+  /// Images whose name contains `part` cannot be pulled.
   record ImageMissing(String part) implements Fault {}
 
-  /// A package's stage goes wrong, so many times on each node.
+  /// A stage of the package `name` fails on its first attempts on each node.
   ///
-  /// @param stage empty for all
-  /// @param node empty for all
-  /// @param times how often; large for always
+  /// @param stage empty for all stages
+  /// @param node empty for all nodes
+  /// @param times how many attempts fail
   record StepGoesWrong(
       String nodeWright, String name, String stage, String node, int times, Wrong how)
       implements Fault {}
 
-  /// On a share of the nodes, by luck, a version of a NodeWright's packages never works.
+  /// A version of a NodeWright's packages always fails on a random share of the nodes.
   ///
-  /// @param version empty for all
+  /// @param version empty for all versions
   record NodesFail(String nodeWright, String version, double share) implements Fault {}
 
-  /// Steps take long.
+  /// Steps take up to `most` longer.
   record SlowSteps(String node, Duration most) implements Fault {}
 
   /// The Pods of a workload use their whole grace period, so that drains take time.
   record SlowShutdown(String app) implements Fault {}
 
-  /// How a step goes wrong.
+  /// How a step fails.
   enum Wrong {
-    /// Its work exits with 1.
+    /// The work container exits with 1.
     WORK_FAILS,
-    /// Its interrupt exits with 1: a unit is unknown, or a reboot takes no effect.
+    /// The interrupt exits with 1, as when a unit is unknown or a reboot does not happen.
     INTERRUPT_FAILS,
-    /// Its interrupt hangs, or the node does not come back from its reboot.
+    /// The interrupt hangs, or the node does not come back from its reboot.
     INTERRUPT_HANGS,
-    /// Its check exits with 1.
+    /// The check container exits with 1.
     CHECK_FAILS,
-    /// Its copy exits with 1.
+    /// The copy container exits with 1.
     COPY_FAILS,
-    /// It hangs.
+    /// The work container hangs.
     HANGS,
-    /// It is killed for its memory.
+    /// The work container is OOM-killed.
     OUT_OF_MEMORY,
-    /// It is killed after its work and before it can say so.
+    /// The work container finishes its work, but is killed before it can exit with 0.
     KILLED_AFTER_WORK
   }
 }

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/// Makes what goes wrong for a while.
+/// Generates random faults for a scenario.
 final class FaultGenerator {
 
   private static final List<String> WATCHED =

@@ -22,10 +22,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the fleet and what it is to run.
+/// Generates a scenario's nodes, DeploymentPolicies and NodeWrights.
 final class FleetGenerator {
 
-  /// A policy of ours; NodeWrights name it or have a flat budget.
+  /// The name of the DeploymentPolicy that every generated scenario has.
   static final String POLICY = "careful";
 
   private static final List<String> NODE_WRIGHTS = List.of("alpha", "beta", "gamma");
@@ -162,7 +162,7 @@ final class FleetGenerator {
     return draft.definition();
   }
 
-  /// The version that every package begins with.
+  /// The initial version of every package.
   private String firstVersion() {
     return longNames ? "1.0.0-rc.20261129.1234567890abcdef" : "1.0.0";
   }

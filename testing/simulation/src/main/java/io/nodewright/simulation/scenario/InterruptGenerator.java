@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/// Gives a scenario packages with interrupts, workloads, and what disturbs a drain.
+/// Adds package interrupts, workloads, and disturbances of drains to a scenario.
 final class InterruptGenerator {
 
   private static final Duration FIRST = Duration.ofMillis(500);
@@ -117,7 +117,7 @@ final class InterruptGenerator {
         && random.roll(2, "config interrupt", name, key) == 0;
   }
 
-  /// An edit of each file that has an interrupt.
+  /// An edit of each config file that has a `configInterrupts` entry.
   private List<UserAction> configEdits() {
     List<UserAction> edits = new ArrayList<>();
     for (NodeWright each : of.nodeWrights()) {

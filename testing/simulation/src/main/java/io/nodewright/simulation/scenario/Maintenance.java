@@ -3,17 +3,17 @@ package io.nodewright.simulation.scenario;
 import io.nodewright.simulation.random.SeededRandom;
 import java.util.List;
 
-/// The MaintenancePolicies of a scenario. All of them have the night's windows.
+/// The MaintenancePolicies of a scenario. All of them use the windows of `night`.
 public record Maintenance(Night night, List<Limit> limits) {
   /// No policies.
   public static final Maintenance NONE = new Maintenance(Night.ORDINARY, List.of());
 
-  /// One policy.
+  /// One MaintenancePolicy.
   ///
   /// @param zone the zone that it selects; empty for all nodes
-  /// @param healthCheck whether returned nodes must pass the simulated health check
-  /// @param afterHealthy whether they stay cordoned until then
-  /// @param healthTimeoutSeconds 0 for none
+  /// @param healthCheck whether nodes must pass the simulated health check after an interrupt
+  /// @param afterHealthy whether they stay cordoned until they pass
+  /// @param healthTimeoutSeconds 0 for no timeout
   public record Limit(
       String name,
       String zone,
@@ -35,7 +35,7 @@ public record Maintenance(Night night, List<Limit> limits) {
       this(name, zone, maxUnavailable, maxZones, soakSeconds, healthCheck, false, 0);
     }
 
-    /// A copy with seeded answers to an unhealthy node.
+    /// A copy with a random `uncordon` mode and health timeout.
     Limit varied(SeededRandom random) {
       return new Limit(
           name,
@@ -53,7 +53,7 @@ public record Maintenance(Night night, List<Limit> limits) {
       this(name, zone, maxUnavailable, maxZones, soakSeconds, false);
     }
 
-    /// Whether it governs the nodes of that zone.
+    /// Whether the policy applies to the nodes of that zone.
     public boolean selects(String nodeZone) {
       return zone.isEmpty() || zone.equals(nodeZone);
     }

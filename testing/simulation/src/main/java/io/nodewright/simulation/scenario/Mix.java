@@ -3,21 +3,21 @@ package io.nodewright.simulation.scenario;
 import io.nodewright.simulation.random.SeededRandom;
 import java.util.Arrays;
 
-/// Of what kind the scenarios of a run of seeds are.
+/// The kinds of scenario that `--only` selects.
 public enum Mix {
-  /// Of all kinds: one in three interrupts nodes, one in six has policies, orders and gates.
+  /// A mixture of all kinds.
   ALL("all"),
-  /// Each interrupts nodes, beside workloads. The largest are of the medium size.
+  /// Packages with interrupts, and workloads to drain. Scenarios are at most [Size#MEDIUM].
   INTERRUPTS("interrupts"),
-  /// Each has policies, orders and gates.
+  /// DeploymentPolicies, priorities and the runtime-required taint.
   ROLLOUTS("rollouts"),
-  /// Each interrupts more nodes than its budget allows at once, while others taint them.
+  /// More nodes to interrupt than the budget allows at once, while another controller taints them.
   BUDGETS("budgets"),
-  /// Each interrupts nodes under MaintenancePolicies, with a crash and two leaders.
+  /// Interrupts under MaintenancePolicies, with an operator crash and two overlapping leaders.
   MAINTENANCE("maintenance"),
-  /// Each has a sequence of edits, rollbacks, uninstalls and resets in a small cluster.
+  /// A sequence of edits, rollbacks, uninstalls and resets in a small cluster.
   CHANGES("changes"),
-  /// Each has all of both, whatever its size.
+  /// [#INTERRUPTS] and [#ROLLOUTS] combined, at any size.
   BOTH("both");
 
   private final String word;
@@ -26,14 +26,14 @@ public enum Mix {
     this.word = word;
   }
 
-  /// Its name on the command line.
+  /// The name on the command line.
   public String word() {
     return word;
   }
 
-  /// The mix of that name.
+  /// Parses a command-line name.
   ///
-  /// @throws IllegalArgumentException when there is none
+  /// @throws IllegalArgumentException if it is unknown
   public static Mix of(String word) {
     for (Mix each : values()) {
       if (each.word.equals(word)) {
@@ -45,12 +45,11 @@ public enum Mix {
             .formatted(word, Arrays.stream(values()).map(Mix::word).toList()));
   }
 
-  /// Whether there is nothing that none of its scenarios has.
+  /// Whether this mix can exercise every fault and invariant.
   public boolean hasEverything() {
     return this == ALL;
   }
 
-  /// The scenario of a seed.
   public Scenario scenario(long seed) {
     return switch (this) {
       case ALL -> ScenarioGenerator.of(seed);
@@ -64,7 +63,7 @@ public enum Mix {
     };
   }
 
-  /// How much there is in the scenario of a seed; far cheaper than the scenario.
+  /// The size of a seed's scenario, which is much cheaper to compute than the scenario itself.
   public Size size(long seed) {
     Size size = Size.of(new SeededRandom(seed));
     if (this == CHANGES && size != Size.TINY) {

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/// When a run begins, and when its maintenance windows are open. The expected times are written out
+/// The start time of a run and its maintenance windows. The expected opening times are written out
 /// in UTC, so they do not depend on the cron code under test.
 public enum Night {
   /// No windows.
@@ -22,7 +22,6 @@ public enum Night {
     this.begin = Instant.parse(begin);
   }
 
-  /// When the run begins.
   public Instant begin() {
     return begin;
   }
@@ -47,7 +46,8 @@ public enum Night {
 
   /// Whether a window is open at any time from `from` to `to`.
   public boolean openDuring(Instant from, Instant to) {
-    // 02:59 is skipped in spring and opens at the change; in autumn it opens only the first time.
+    // 02:59 does not exist in spring, so that window opens at the clock change. In autumn, it opens
+    // only at the first 02:59.
     List<Instant> starts =
         this == SPRING_FORWARD ? List.of(utc(0, 59), utc(1, 0)) : List.of(utc(0, 59));
     return !to.isBefore(lastOpening())

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A package of a spec while it is being written.
+/// A builder for the package definitions in a NodeWright's spec.
 public final class PackageDraft {
 
   private @Nullable String version;
@@ -27,7 +27,6 @@ public final class PackageDraft {
 
   private PackageDraft() {}
 
-  /// A new one.
   public static PackageDraft of(String version, String image) {
     PackageDraft draft = new PackageDraft();
     draft.version = version;
@@ -35,7 +34,7 @@ public final class PackageDraft {
     return draft;
   }
 
-  /// One that is to be changed.
+  /// Starts from an existing definition.
   public static PackageDraft of(PackageDefinition from) {
     PackageDraft draft = new PackageDraft();
     draft.version = from.version();
@@ -51,19 +50,16 @@ public final class PackageDraft {
     return draft;
   }
 
-  /// Sets the version.
   public PackageDraft version(String text) {
     version = text;
     return this;
   }
 
-  /// Sets the image.
   public PackageDraft image(String text) {
     image = text;
     return this;
   }
 
-  /// Sets the agent image.
   public PackageDraft agentImage(String text) {
     agentImage = text;
     return this;
@@ -71,14 +67,14 @@ public final class PackageDraft {
 
   /// Sets the interrupt.
   ///
-  /// @param type as in a spec; a `service` restarts one unit
+  /// @param type as in a spec; `service` restarts one unit
   public PackageDraft interrupt(String type) {
     interrupt = interruptOf(type, "unit");
     return this;
   }
 
-  /// Sets the interrupt that follows a change of the keys that match a pattern. A `service`
-  /// restarts another unit than the package's own interrupt does.
+  /// Sets the interrupt that follows a change of the keys that match a pattern. Its `service` type
+  /// restarts a different unit from the package's own interrupt.
   public PackageDraft configInterrupt(String pattern, String type) {
     configInterrupts = new TreeMap<>(NullDefaults.map(configInterrupts));
     configInterrupts.put(pattern, interruptOf(type, "config-unit"));
@@ -94,7 +90,6 @@ public final class PackageDraft {
     return pattern.startsWith("*") ? key.endsWith(pattern.substring(1)) : key.equals(pattern);
   }
 
-  /// Sets one config key.
   public PackageDraft configKey(String key, String text) {
     configMap = new TreeMap<>(NullDefaults.map(configMap));
     configMap.put(key, text);
@@ -121,31 +116,27 @@ public final class PackageDraft {
     return this;
   }
 
-  /// Changes the dependencies.
   public PackageDraft dependsOn(UnaryOperator<Map<String, String>> change) {
     dependsOn = changed(dependsOn, change);
     return this;
   }
 
-  /// Sets the one variable of the environment.
+  /// Sets the package's only environment variable, `MODE`.
   public PackageDraft env(String value) {
     env = List.of(new EnvVar("MODE", value, null));
     return this;
   }
 
-  /// Sets the bound of an attempt.
   public PackageDraft stageTimeout(String text) {
     stageTimeout = text;
     return this;
   }
 
-  /// Sets what is said about the uninstall.
   public PackageDraft uninstall(boolean enabled, boolean apply) {
     uninstall = new UninstallSettings(enabled, apply);
     return this;
   }
 
-  /// The package as it is stored.
   public PackageDefinition definition() {
     return new PackageDefinition(
         null,

@@ -4,8 +4,8 @@ import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 
-/// Adds what a MaintenancePolicy has to notice: unhealthy, departing and control-plane nodes, and
-/// serving nodes that get the runtime-required taint.
+/// Adds the situations that a MaintenancePolicy must account for: unhealthy, departing and
+/// control-plane nodes, and in-service nodes that get the runtime-required taint.
 record PolicyDisturbances(
     SeededRandom random, Scenario base, List<Scenario.NodePlan> nodes, List<Disturbance> all) {
 
@@ -26,7 +26,7 @@ record PolicyDisturbances(
     boolean controlPlane = random.roll(3, "control plane") == 0;
     boolean autoTaint = random.roll(3, "auto-taint") == 0;
     if (controlPlane || autoTaint) {
-      // The labels and the workloads are there before the operator starts.
+      // Delay the operator, so that the labels and workloads exist before it starts.
       at(Duration.ZERO, new UserAction.KillOperator(Duration.ofSeconds(8)));
     }
     if (controlPlane) {

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Makes specs of policies: up to three compartments, of which some overlap, with each kind of
-/// strategy and threshold.
+/// Generates DeploymentPolicy specs with up to three compartments, which may overlap, and every
+/// kind of strategy and threshold.
 final class PolicyGenerator {
 
   private static final List<String> NAMES = List.of("canary", "eastern", "western");
@@ -42,7 +42,7 @@ final class PolicyGenerator {
         List.of(true, true, false).get(of.roll(3, "resets")));
   }
 
-  /// Of a zone, or of every node: those overlap.
+  /// Selects one zone or every node, so that compartments can overlap.
   private static LabelSelector selector(SeededRandom of, String name) {
     return switch (of.roll(4, "selects", name)) {
       case 0 -> new LabelSelector();

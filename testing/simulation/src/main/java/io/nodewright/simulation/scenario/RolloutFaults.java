@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// What disturbs rollouts and gates: nodes that fail by luck and a version that is better, policies
-/// that are edited, deleted and switched, an order that changes, nodes that join and leave.
+/// Generates disturbances of rollouts: randomly failing nodes and a version that fixes them,
+/// policies that are edited, deleted or switched, changed priorities, and nodes that join or are
+/// replaced.
 final class RolloutFaults {
 
   private static final Duration FIRST = Duration.ofMillis(500);
@@ -19,7 +20,7 @@ final class RolloutFaults {
   private final int firstId;
   private final List<Disturbance> all = new ArrayList<>();
 
-  /// @param firstId number of the first disturbance
+  /// @param firstId the id of the first disturbance
   RolloutFaults(SeededRandom random, Scenario of, int firstId) {
     this.random = random;
     this.of = of;
@@ -37,8 +38,8 @@ final class RolloutFaults {
     return List.copyOf(all);
   }
 
-  /// A share of nodes on which the first version never works; later, in most runs, a version that
-  /// does, which is what a person answers a stopped rollout with.
+  /// Makes the first version fail on a share of the nodes. In most runs, a user later upgrades to a
+  /// version that works.
   private void failures() {
     if (random.roll(2, "failures") == 0) {
       return;

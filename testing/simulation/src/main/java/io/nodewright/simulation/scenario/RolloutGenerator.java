@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Gives a scenario what rollouts and gates are made of: policies with compartments, more nodes, an
-/// order of NodeWrights, the runtime-required taint; and what disturbs them.
+/// Adds DeploymentPolicies with compartments, more nodes, priorities and the runtime-required taint
+/// to a scenario, together with disturbances of them.
 final class RolloutGenerator {
 
-  /// The policies of such a scenario.
+  /// The names of the scenario's DeploymentPolicies.
   static final List<String> POLICIES = List.of(FleetGenerator.POLICY, "bold");
 
   private static final int MOST_NODES = 5;
@@ -52,7 +52,7 @@ final class RolloutGenerator {
     return plain.with(all);
   }
 
-  /// Some more than there were, where there were few: batches need somebody to wait.
+  /// Adds nodes to a small cluster, so that some have to wait for a later batch.
   private List<NodePlan> nodes() {
     List<NodePlan> all = new ArrayList<>(of.nodes());
     int most = tiny() ? MOST_TINY_NODES : MOST_NODES;
@@ -63,7 +63,7 @@ final class RolloutGenerator {
     return all;
   }
 
-  /// Whether there is so little that it should stay cheap.
+  /// Whether the scenario is tiny, and should stay cheap to run.
   private boolean tiny() {
     return of.nodes().size() < 3 && of.nodeWrights().size() == 1;
   }
@@ -80,8 +80,7 @@ final class RolloutGenerator {
     return policy;
   }
 
-  /// Those that are there, each rolled out otherwise, and often one more that comes after or
-  /// before.
+  /// Gives each NodeWright random rollout settings. If there is only one, often adds a second.
   private List<NodeWright> nodeWrights() {
     List<NodeWright> all = new ArrayList<>(of.nodeWrights());
     if (all.size() == 1 && random.roll(3, "another") < (tiny() ? 1 : 2)) {
@@ -111,7 +110,7 @@ final class RolloutGenerator {
     if (batches < 3) {
       spec =
           SpecDraft.withRollout(
-              spec, null, random.pick(POLICIES, "policy", name), options(name)); // most by a policy
+              spec, null, random.pick(POLICIES, "policy", name), options(name)); // the most common case
     } else if (batches == 3) {
       spec =
           SpecDraft.withRollout(
@@ -141,7 +140,7 @@ final class RolloutGenerator {
     };
   }
 
-  /// Of the taint that people put on nodes.
+  /// Tolerates the taint that simulated users add to nodes.
   private static Toleration maintenance() {
     return new Toleration("NoSchedule", "example.com/maintenance", "Exists", null, null);
   }

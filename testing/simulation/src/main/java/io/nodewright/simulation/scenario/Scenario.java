@@ -8,16 +8,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
-/// A run as data.
+/// A complete description of one run.
 ///
-/// @param seed that it was made from; also that of all luck in it
-/// @param settings of the operator
-/// @param nodes names and labels of the first machines
-/// @param policies that are there at the beginning
-/// @param nodeWrights that are created at the beginning
-/// @param workloads what runs beside packages; none in scenarios without interrupts
-/// @param disturbances by time
-/// @param calm when everything is put right, and nothing disturbs any more
+/// @param seed the seed that generated the scenario, which also drives all randomness during the
+///   run
+/// @param nodes the initial nodes
+/// @param policies the initial DeploymentPolicies
+/// @param nodeWrights the initial NodeWrights
+/// @param workloads empty in scenarios without interrupts
+/// @param disturbances sorted by start time
+/// @param calm the time after the start at which all faults end and everything is repaired;
+///   timelines show it as "calm"
 public record Scenario(
     long seed,
     Settings settings,
@@ -51,7 +52,6 @@ public record Scenario(
         Maintenance.NONE);
   }
 
-  /// Copies the lists.
   public Scenario {
     nodes = List.copyOf(nodes);
     policies = List.copyOf(policies);
@@ -60,9 +60,7 @@ public record Scenario(
     disturbances = List.copyOf(disturbances);
   }
 
-  /// The same without some of its disturbances.
-  ///
-  /// @param ids of the disturbances that are left out
+  /// A copy without the disturbances that have these ids.
   public Scenario without(Set<Integer> ids) {
     return new Scenario(
         seed,
@@ -76,20 +74,20 @@ public record Scenario(
         maintenance);
   }
 
-  /// The same with other disturbances.
+  /// A copy with other disturbances.
   public Scenario with(List<Disturbance> others) {
     return with(others, calm);
   }
 
-  /// The same with other disturbances, which end at another time.
+  /// A copy with other disturbances, whose faults end at `until`.
   public Scenario with(List<Disturbance> others, Duration until) {
     return new Scenario(
         seed, settings, nodes, policies, nodeWrights, workloads, others, until, maintenance);
   }
 
-  /// A machine.
+  /// A node to create.
   ///
-  /// @param zone value of the label `zone`
+  /// @param zone the value of its `zone` label
   public record NodePlan(String name, String zone) {}
 
   /// The operator's settings that differ between runs.
@@ -100,7 +98,7 @@ public record Scenario(
       Duration ttlFailed,
       boolean reapplyOnReboot) {}
 
-  /// When the run begins.
+  /// The virtual time at which the run starts.
   public Instant begin() {
     return maintenance.night().begin();
   }

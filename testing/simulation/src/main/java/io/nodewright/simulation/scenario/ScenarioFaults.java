@@ -30,7 +30,7 @@ public class ScenarioFaults implements FaultPlan {
   private final FaultCounts counts;
   private final EventQueue queue;
 
-  /// @param queue of the run, which is at its beginning
+  /// @param queue the run's event queue, still at its start time
   /// @param counts records faults that the cluster itself does not count
   public ScenarioFaults(Scenario scenario, EventQueue queue, FaultCounts counts) {
     this.queue = queue;

@@ -7,28 +7,29 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Makes a scenario from a seed. Most are small, for small ones find most and cost little; some are
-/// larger ([Size]). Some are disturbed by nothing, most by several things at once.
+/// Generates a scenario from a seed. Most are small ([Size]), because small ones find most bugs and
+/// are cheap to run. Most have several disturbances at once, and some have none.
 public final class ScenarioGenerator {
 
-  /// One in so many has a storm.
+  /// One in this many scenarios gets a combination of faults from [StormGenerator].
   private static final int STORMY = 4;
 
-  /// One small one in so many has interrupts and workloads. All about them is drawn apart, so that
-  /// it leaves the other scenarios as they are.
+  /// One in this many scenarios, except large ones, has interrupts and workloads. They use a
+  /// separate random source, so they do not affect other draws.
   private static final int INTERRUPTING = 5;
 
-  /// One in so many has policies, an order of NodeWrights, gates, and what disturbs them; drawn
-  /// apart too.
+  /// One in this many scenarios is extended by [RolloutGenerator], also from a separate random
+  /// source.
   private static final int ROLLING_OUT = 12;
 
-  /// One in so many of those with interrupts has a tight budget and foreign taints.
+  /// One in this many scenarios with interrupts has a tight budget and taints from another
+  /// controller.
   private static final int UNDER_BUDGET = 6;
 
-  /// One small one in so many is of [Mix#CHANGES].
+  /// One in this many small scenarios is of the kind [Mix#CHANGES].
   private static final int MOSTLY_CHANGES = 12;
 
-  /// One in so many of the others gets a short sequence of changes on top of its disturbances.
+  /// One in this many other scenarios gets a short sequence of changes on top of its disturbances.
   private static final int SOME_CHANGES = 8;
 
   private final SeededRandom random;
@@ -39,7 +40,7 @@ public final class ScenarioGenerator {
     this.size = size;
   }
 
-  /// The scenario of a seed.
+  /// The scenario that a seed produces when no kind is selected.
   public static Scenario of(long seed) {
     SeededRandom random = new SeededRandom(seed);
     Size size = Size.of(random);
@@ -63,29 +64,30 @@ public final class ScenarioGenerator {
     return random.part("rollouts").roll(ROLLING_OUT, "has") == 0 ? rollingOut(scenario) : scenario;
   }
 
-  /// The scenario of a seed if it were of that size and nothing in it interrupted a node: mostly
-  /// another one than [#of(long)] tells.
+  /// A basic scenario of that size, without interrupts. It usually differs from what [#of(long)]
+  /// returns for the seed.
   public static Scenario of(long seed, Size size) {
     return new ScenarioGenerator(new SeededRandom(seed), size).make(seed);
   }
 
-  /// The same with packages that interrupt nodes, and with workloads that are in the way.
+  /// A scenario with package interrupts and workloads to drain.
   public static Scenario interrupting(long seed, Size size) {
     return new InterruptGenerator(new SeededRandom(seed).part("interrupts"), of(seed, size))
         .scenario();
   }
 
-  /// The scenario of a seed if it had policies, an order and gates.
+  /// A scenario with DeploymentPolicies, priorities and the runtime-required taint.
   public static Scenario rollingOut(long seed, Size size) {
     return rollingOut(of(seed, size));
   }
 
-  /// The scenario of a seed if it had interrupts and workloads, and policies, an order and gates.
+  /// A scenario with interrupts and workloads, as well as DeploymentPolicies, priorities and the
+  /// runtime-required taint.
   public static Scenario withBoth(long seed, Size size) {
     return rollingOut(interrupting(seed, size));
   }
 
-  /// The scenario of a seed if it had interrupts, a tight budget and foreign taints.
+  /// A scenario with interrupts, a tight budget and taints from another controller.
   public static Scenario underBudget(long seed, Size size) {
     return new BudgetGenerator(new SeededRandom(seed).part("budgets"), interrupting(seed, size))
         .scenario();

@@ -3,12 +3,12 @@ package io.nodewright.simulation.scenario;
 import java.time.Duration;
 import java.util.Locale;
 
-/// Times as traces show them.
+/// Formats durations for timelines.
 public final class Shown {
 
   private Shown() {}
 
-  /// A time span such as `1:02:03.450`.
+  /// Formats a duration such as `1:02:03.450`.
   public static String span(Duration span) {
     return String.format(
         Locale.ROOT,

@@ -61,7 +61,7 @@ public enum Size {
         nodeWright);
   }
 
-  /// How long it is disturbed.
+  /// How long the disturbances last.
   Duration calm(SeededRandom random) {
     return switch (this) {
       case TINY -> random.between(Duration.ofSeconds(20), Duration.ofMinutes(2), "calm");

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Specs of NodeWrights: new ones, and changes of their packages.
+/// Creates and modifies NodeWright specs.
 public final class SpecDraft {
 
   private SpecDraft() {}
@@ -28,16 +28,16 @@ public final class SpecDraft {
     return from.toBuilder().packages(packages).build();
   }
 
-  /// A spec that spares Pods and drains otherwise.
+  /// A copy with other `podNonInterruptLabels` and `drainConfig`.
   public static NodeWrightSpec withDrain(
       NodeWrightSpec from, @Nullable LabelSelector spared, DrainConfig drain) {
     return from.toBuilder().podNonInterruptLabels(spared).drainConfig(drain).build();
   }
 
-  /// A spec that is rolled out otherwise.
+  /// A copy with another interruption budget or DeploymentPolicy.
   ///
-  /// @param policy empty for none
-  /// @param options for a policy alone; null for none
+  /// @param policy empty to use `budget` instead
+  /// @param options used only with a policy; may be null
   public static NodeWrightSpec withRollout(
       NodeWrightSpec from,
       @Nullable InterruptionBudget budget,
@@ -50,12 +50,12 @@ public final class SpecDraft {
         .build();
   }
 
-  /// A spec with another place among the others.
+  /// A copy with another priority and sequencing.
   public static NodeWrightSpec withOrder(NodeWrightSpec from, int priority, String sequencing) {
     return from.toBuilder().priority(priority).sequencing(sequencing).build();
   }
 
-  /// A spec that has otherwise to do with tainted nodes.
+  /// A copy with other tolerations and runtime-required settings.
   public static NodeWrightSpec withGate(
       NodeWrightSpec from,
       @Nullable List<Toleration> tolerations,
@@ -70,12 +70,13 @@ public final class SpecDraft {
         .build();
   }
 
-  /// A spec.
+  /// Creates a spec.
   ///
-  /// @param zone nodes of that zone alone; empty for all
-  /// @param budget of the flat rollout; 0 for none, positive for a count, negative for a percentage
-  /// @param policy empty for none
-  /// @param resets `resetBatchStateOnCompletion` of the options
+  /// @param zone the zone to select; empty for all nodes
+  /// @param budget 0 for none, positive for a count, negative for a percentage; ignored with a
+  ///   policy
+  /// @param policy the DeploymentPolicy's name; empty for none
+  /// @param resets the value of `resetBatchStateOnCompletion`
   public static NodeWrightSpec of(
       String zone,
       int budget,

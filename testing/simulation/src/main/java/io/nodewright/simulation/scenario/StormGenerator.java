@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// Makes storms: user actions and faults that do harm only together, which chance alone brings
-/// together too seldom. Each is aimed at one thing that keeps the operator right.
+/// Generates combinations of user actions and faults that cause a race only together, and would
+/// rarely coincide by chance. Each targets one of the operator's safeguards.
 final class StormGenerator {
 
   private static final Duration SLOW = Duration.ofSeconds(3);
@@ -21,7 +21,7 @@ final class StormGenerator {
   private final List<Disturbance> storm = new ArrayList<>();
   private final int firstId;
 
-  /// @param firstId number of its first disturbance
+  /// @param firstId the id of the first disturbance
   StormGenerator(SeededRandom random, Scenario of, int firstId) {
     this.random = random;
     this.of = of;
@@ -31,7 +31,6 @@ final class StormGenerator {
         earlier(at.plus(random.between(Duration.ofSeconds(15), LATE.multipliedBy(9), "lasts")));
   }
 
-  /// A storm.
   List<Disturbance> storm() {
     switch (random.roll(KINDS, "kind")) {
       case 0 -> lateLeader();
@@ -46,8 +45,8 @@ final class StormGenerator {
     return List.copyOf(storm);
   }
 
-  /// What a process that stands still had sent arrives after another one has gone on: also the
-  /// deletion of a Job that the other one has made again.
+  /// A frozen leader's requests arrive after its successor has moved on, including the deletion of
+  /// a Job that the successor has re-created.
   private void lateLeader() {
     during(new Fault.SlowApi(SLOW));
     during(new Fault.SlowSteps("", Duration.ofSeconds(10)));
@@ -62,13 +61,13 @@ final class StormGenerator {
             Duration.ofMillis(500 + random.roll(20_000, "standstill"))));
   }
 
-  /// Writes are stored without an answer, and seen late.
+  /// Writes are stored but their responses are lost, and their watch events arrive late.
   private void unseenWrites() {
     during(new Fault.LostAnswers(0.7));
     during(new Fault.LateWatches("", Duration.ofSeconds(30)));
   }
 
-  /// What was decided on a node meets another one of its name.
+  /// A write that was decided for one Node reaches a new Node with the same name.
   private void newNode() {
     during(new Fault.SlowApi(SLOW));
     during(new Fault.LateWatches("Node", LATE));
@@ -80,7 +79,7 @@ final class StormGenerator {
     }
   }
 
-  /// People edit records while writes of them are on their way.
+  /// Users edit a node's state while the operator's writes to it are in flight.
   private void editedRecord() {
     during(new Fault.SlowApi(SLOW));
     during(new Fault.LateWatches("Node", LATE));
@@ -90,8 +89,8 @@ final class StormGenerator {
     }
   }
 
-  /// Stages begin again while their Pods do not end, and a list of Pods comes back empty, or a Job
-  /// is taken away by hand.
+  /// Stages restart while their old Pods are stuck terminating. Meanwhile a Pod list comes back
+  /// empty, or a user deletes a Job.
   private void stuckAttempt() {
     during(new Fault.PodsStuck(""));
     during(new Fault.SlowSteps("", Duration.ofSeconds(30)));
@@ -103,7 +102,7 @@ final class StormGenerator {
     }
   }
 
-  /// People edit statuses and specs while writes of statuses are on their way.
+  /// Users edit statuses and specs while the operator's status writes are in flight.
   private void editedStatus() {
     during(new Fault.SlowApi(SLOW));
     for (int i = 0; i < 3; i++) {
@@ -115,7 +114,7 @@ final class StormGenerator {
     }
   }
 
-  /// Jobs are deleted by hand, and made again, while deletions of them are on their way.
+  /// Users delete Jobs, which are re-created while the operator's own deletions are in flight.
   private void deletedJobs() {
     during(new Fault.SlowApi(SLOW));
     during(new Fault.LateWatches("Job", LATE));
@@ -126,7 +125,7 @@ final class StormGenerator {
     }
   }
 
-  /// NodeWrights are deleted while they work, and come back.
+  /// A NodeWright is deleted in mid-rollout and re-created.
   private void deletedAtWork() {
     during(new Fault.SlowApi(SLOW));
     during(new Fault.SlowSteps("", Duration.ofSeconds(10)));

@@ -3,13 +3,15 @@ package io.nodewright.simulation.scenario;
 import io.nodewright.api.v1alpha1.DeploymentPolicySpec;
 import java.time.Duration;
 
-/// What users, tools, machines and processes do to a cluster. An action on a missing object has no
-/// effect.
+/// Something that a user, tool, machine or process does to the cluster. An action on a missing
+/// object has no effect. Where present, `name` is a package name.
+///
+/// The record names appear in timelines, and the coverage report lists them as strings.
 public sealed interface UserAction {
 
-  // People edit NodeWrights. What admission refuses, they leave.
+  // Edits of NodeWrights and policies. An edit that admission rejects is not retried.
 
-  /// Sets a package's version, and that of who depends on it.
+  /// Sets a package's version, also in the `dependsOn` of other packages.
   record ChangeVersion(String nodeWright, String name, String version) implements UserAction {}
 
   /// Sets a config key. An empty text removes it, with any `configInterrupts` entry that would
@@ -24,55 +26,52 @@ public sealed interface UserAction {
   /// Undoes the last edit of a package's config.
   record RevertConfig(String nodeWright, String name) implements UserAction {}
 
-  /// Sets a variable of a package's environment.
+  /// Sets a package's environment variable.
   record ChangeEnv(String nodeWright, String name, String value) implements UserAction {}
 
-  /// Sets a package's image.
   record ChangeImage(String nodeWright, String name, String image) implements UserAction {}
 
-  /// Sets a package's agent image.
   record ChangeAgentImage(String nodeWright, String name, String image) implements UserAction {}
 
-  /// Takes a package out of the spec, and the edges to it.
+  /// Removes a package from the spec, and from the `dependsOn` of other packages.
   record RemovePackage(String nodeWright, String name) implements UserAction {}
 
-  /// Puts a package back as it was at the beginning.
+  /// Restores a package's initial definition, without its dependencies.
   record AddPackage(String nodeWright, String name) implements UserAction {}
 
-  /// Asks for a package's uninstall, or takes that back.
+  /// Sets or clears a package's `uninstall.apply`.
   record AskUninstall(String nodeWright, String name, boolean apply) implements UserAction {}
 
-  /// Deletes a NodeWright.
   record DeleteNodeWright(String nodeWright) implements UserAction {}
 
-  /// Creates a NodeWright that is gone anew, as it was at the beginning.
+  /// Re-creates a deleted NodeWright with its initial spec.
   record CreateNodeWright(String nodeWright) implements UserAction {}
 
-  /// Sets or clears the pause.
+  /// Sets or clears the `pause` annotation.
   record Pause(String nodeWright, boolean on) implements UserAction {}
 
-  /// Sets or clears the annotation `disable`.
+  /// Sets or clears the `disable` annotation.
   record Disable(String nodeWright, boolean on) implements UserAction {}
 
-  /// Deletes a policy.
+  /// Deletes a DeploymentPolicy.
   record DeletePolicy(String policy) implements UserAction {}
 
-  /// Creates a policy that is gone anew.
+  /// Re-creates a deleted DeploymentPolicy with its initial spec.
   record CreatePolicy(String policy) implements UserAction {}
 
-  /// Gives a policy another spec.
+  /// Replaces a DeploymentPolicy's spec.
   record SetPolicy(String policy, DeploymentPolicySpec spec) implements UserAction {}
 
-  /// Names another policy, or none and a flat budget.
+  /// Switches a NodeWright to another DeploymentPolicy, or to an interruption budget.
   ///
-  /// @param policy empty for none
-  /// @param budget without a policy: so many nodes at once; 0 for all
+  /// @param policy empty to use `budget`
+  /// @param budget the number of nodes at once; 0 for all
   record FollowPolicy(String nodeWright, String policy, int budget) implements UserAction {}
 
-  /// Sets a NodeWright's place among the others, and how it holds them back.
+  /// Sets a NodeWright's priority and sequencing.
   record SetOrder(String nodeWright, int priority, String sequencing) implements UserAction {}
 
-  /// Sets what a NodeWright has to do with the runtime-required taint.
+  /// Sets `runtimeRequired`, `autoTaintNewNodes` and `runtimeRequiredCordonAfter`.
   record SetGate(String nodeWright, boolean required, boolean autoTaint, boolean cordonAfter)
       implements UserAction {}
 
@@ -87,41 +86,42 @@ public sealed interface UserAction {
 
   // Commands of the kubectl plugin.
 
-  /// `package rerun`; an empty stage starts the package over.
+  /// The plugin's `package rerun` command. An empty stage starts the package over.
   record Rerun(String nodeWright, String name, String stage, String node) implements UserAction {}
 
-  /// `reset`, on one node when it is named, else everywhere and with the batches.
+  /// `node reset` if a node is named. Otherwise `reset`, which covers all nodes and the batch
+  /// state.
   record Reset(String nodeWright, String node) implements UserAction {}
 
-  /// `reset --package`.
+  /// The plugin's `reset --package` command.
   record ResetPackage(String nodeWright, String name) implements UserAction {}
 
-  /// `deployment-policy reset`.
+  /// The plugin's `deployment-policy reset` command.
   record ResetBatches(String nodeWright) implements UserAction {}
 
-  // Nodes.
+  // Actions on nodes and machines.
 
-  /// Adds a machine like the others.
+  /// Adds a machine in the zone `east`.
   record AddNode(String node) implements UserAction {}
 
-  /// Adds a machine of which the kubelet registers with the runtime-required taint.
+  /// Adds a machine whose kubelet registers with the runtime-required taint.
   ///
-  /// @param legacy whether the taint is that of older operators
+  /// @param legacy whether to use the taint key of older operators
   record AddGatedNode(String node, String zone, boolean legacy) implements UserAction {}
 
-  /// Puts the runtime-required taint on a node by hand.
+  /// Adds the runtime-required taint to a node by hand.
   record Gate(String node) implements UserAction {}
 
-  /// Takes a machine away for good.
+  /// Removes a machine permanently, unless it is the last one.
   record RemoveNode(String node) implements UserAction {}
 
-  /// Takes a machine away and puts a new one under its name after a while.
+  /// Removes a machine, and adds a new one with the same name after a delay.
   record RecreateNode(String node, Duration after) implements UserAction {}
 
-  /// Sets a label; an empty value takes it away.
+  /// Sets a label, or removes it if the value is empty.
   record Relabel(String node, String key, String value) implements UserAction {}
 
-  /// Sets or clears a taint that nobody tolerates.
+  /// Adds or removes a `NoSchedule` taint that the operator does not tolerate by default.
   record Taint(String node, boolean on) implements UserAction {}
 
   /// Sets or clears `unschedulable`.
@@ -135,43 +135,39 @@ public sealed interface UserAction {
 
   /// An autoscaler taints a node that it is about to remove, and does not cordon it.
   record TaintForRemoval(String node) implements UserAction {
-    /// The taint's key.
     public static final String KEY = "karpenter.sh/disrupted";
   }
 
-  /// A machine reboots.
   record Reboot(String node, Duration down) implements UserAction {}
 
-  /// A machine loses its power.
   record PowerOff(String node) implements UserAction {}
 
-  /// A machine gets its power back.
   record PowerOn(String node) implements UserAction {}
 
-  /// A kubelet restarts under its containers.
+  /// Restarts a kubelet while its containers keep running.
   record RestartKubelet(String node, Duration down) implements UserAction {}
 
-  /// A person makes a record unreadable.
+  /// Overwrites a node's `nodeState` annotation, usually with unreadable text.
   record SpoilRecord(String node, String nodeWright, String text) implements UserAction {}
 
-  /// A person puts back what was there before it was spoilt.
+  /// Restores the annotation that [SpoilRecord] overwrote.
   record RepairRecord(String node, String nodeWright) implements UserAction {}
 
-  // Objects of ours, by hand.
+  // Manual changes to the operator's Jobs, Pods and ConfigMaps.
 
-  /// Deletes a NodeWright's youngest Job of a node.
+  /// Deletes the NodeWright's newest Job on the node.
   record DeleteJob(String node, String nodeWright) implements UserAction {}
 
-  /// Suspends its unfinished Jobs of a node.
+  /// Suspends the NodeWright's Jobs on the node.
   record SuspendJob(String node, String nodeWright) implements UserAction {}
 
-  /// Takes the processed marker off its Jobs of a node.
+  /// Removes the `state-recorded` annotation from the NodeWright's Jobs on the node.
   record RemoveMarker(String node, String nodeWright) implements UserAction {}
 
-  /// Deletes the youngest Pod of its Jobs on a node.
+  /// Deletes one of the NodeWright's Pods on the node.
   record DeletePod(String node, String nodeWright) implements UserAction {}
 
-  /// Evicts that Pod.
+  /// Evicts one of the NodeWright's Pods on the node.
   record EvictPod(String node, String nodeWright) implements UserAction {}
 
   /// Deletes a package's ConfigMap.
@@ -180,28 +176,28 @@ public sealed interface UserAction {
   /// Edits a package's ConfigMap.
   record EditConfigMap(String nodeWright, String name) implements UserAction {}
 
-  /// Creates a Job of somebody else under the name of one of ours.
+  /// Creates an unrelated Job with the name that one of the operator's Jobs needs.
   record TakeJobName(String nodeWright, String name, String stage, String node)
       implements UserAction {}
 
-  /// Deletes what takes our names.
+  /// Deletes the Jobs that [TakeJobName] created.
   record GiveNamesBack() implements UserAction {}
 
-  // Processes of the operator.
+  // Actions on the operator's processes.
 
-  /// It is killed, and starts again after a while.
+  /// Kills the operator, which restarts after `down`.
   record KillOperator(Duration down) implements UserAction {}
 
-  /// A second one leads while the first one's fence is late.
+  /// A standby becomes the leader before the current one notices that it has lost its lease.
   ///
-  /// @param warmUp how long the second one has watched before
-  /// @param overlap how long both write
-  /// @param standstill how long the first one stands still meanwhile
+  /// @param warmUp how long the standby fills its caches first
+  /// @param overlap how long both processes may write
+  /// @param standstill how long the old leader is frozen
   record TakeOver(Duration warmUp, Duration overlap, Duration standstill) implements UserAction {}
 
-  /// Its clock goes off; zero sets it right.
+  /// Skews the operator's clock. Zero corrects it.
   record ShiftClock(Duration by) implements UserAction {}
 
-  /// All its watches break at once.
+  /// Disconnects all of the operator's watches.
   record BreakWatches(Duration until, boolean emptyFirst) implements UserAction {}
 }

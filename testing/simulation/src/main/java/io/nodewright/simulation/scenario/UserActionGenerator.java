@@ -5,8 +5,8 @@ import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 
-/// Makes what people, tools, machines and processes do. What has to be put right again comes with
-/// the user action that does so.
+/// Generates random user actions. An action that must be undone is paired with a later one that
+/// undoes it.
 final class UserActionGenerator {
 
   private static final List<String> VERSIONS =
@@ -24,9 +24,9 @@ final class UserActionGenerator {
     this.of = of;
   }
 
-  /// User actions that belong together.
+  /// One action, or a pair of related ones.
   ///
-  /// @param number of the group
+  /// @param number the group's index, which keys its random draws
   List<Timed> actions(int number, Duration at) {
     return switch (random.roll(10, "family", number)) {
       case 0, 1, 2 -> specs(number, at);
@@ -244,6 +244,5 @@ final class UserActionGenerator {
     return java.util.Objects.requireNonNull(nodeWright.getSpec().packages()).keySet().stream();
   }
 
-  /// A user action with its time.
   record Timed(Duration at, UserAction action) {}
 }

@@ -1,6 +1,5 @@
-/// What a run is about, as data made from a seed: the fleet, what it is to run, and what disturbs
-/// it when. Every disturbance can be taken out without changing the others, so that a failing
-/// scenario can be made small.
+/// Scenarios, generated from a seed: the nodes, the NodeWrights, and timed disturbances. Any
+/// disturbance can be removed without changing the others, so a failing scenario can be minimized.
 @NullMarked
 package io.nodewright.simulation.scenario;
 

@@ -3,8 +3,8 @@ package io.nodewright.simulation.server;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import org.jspecify.annotations.Nullable;
 
-/// Who is asked before a write is stored, as an admission webhook is: on creation and on changes of
-/// metadata or spec, and on deletion; not on status.
+/// An admission webhook. It is called on creation, on changes to metadata or spec, and on deletion,
+/// but not on status updates.
 @FunctionalInterface
 public interface Admission {
 

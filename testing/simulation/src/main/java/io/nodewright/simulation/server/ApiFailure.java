@@ -6,7 +6,7 @@ import java.io.Serial;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What the API server answers in place of an object.
+/// An error response from the API server.
 public final class ApiFailure extends RuntimeException {
 
   @Serial private static final long serialVersionUID = 1;
@@ -15,22 +15,22 @@ public final class ApiFailure extends RuntimeException {
   private final String reason;
   private final transient @Nullable Status status;
 
-  /// @param code HTTP status
-  /// @param reason the API's word, such as `Conflict`
+  /// @param code the HTTP status
+  /// @param reason the Kubernetes status reason, such as `Conflict`
   public ApiFailure(int code, String reason, String message) {
     this(code, reason, message, null);
   }
 
   private ApiFailure(int code, String reason, String message, @Nullable Status status) {
-    super(message, null, false, false); // an answer, not a bug: no stack is wanted
+    super(message, null, false, false); // an expected response needs no stack trace
     this.code = code;
     this.reason = reason;
     this.status = status;
   }
 
-  /// What an eviction is answered that a budget does not allow.
+  /// The 429 response to an eviction that would violate a PodDisruptionBudget.
   ///
-  /// @param why the text of its cause
+  /// @param why the message of the status cause
   public static ApiFailure budget(String why) {
     String message = "Cannot evict pod as it would violate the pod's disruption budget.";
     Status status =
@@ -45,17 +45,17 @@ public final class ApiFailure extends RuntimeException {
     return new ApiFailure(429, "TooManyRequests", message, status);
   }
 
-  /// The answer's body, where it says more than code, reason and message.
+  /// The response body, if it has details beyond the code, reason and message.
   public Optional<Status> status() {
     return Optional.ofNullable(status);
   }
 
-  /// HTTP status.
+  /// The HTTP status.
   public int code() {
     return code;
   }
 
-  /// The API's word, such as `Conflict`.
+  /// The Kubernetes status reason, such as `Conflict`.
   public String reason() {
     return reason;
   }
@@ -96,7 +96,7 @@ public final class ApiFailure extends RuntimeException {
     return new ApiFailure(422, "Invalid", message, status);
   }
 
-  /// What admission answers that does not want it.
+  /// The 403 response to a write that admission rejects.
   public static ApiFailure forbidden(Kind<?> kind, String name, String why) {
     return new ApiFailure(
         403, "Forbidden", "%s \"%s\" is forbidden: %s".formatted(kind.plural(), name, why));
@@ -105,9 +105,5 @@ public final class ApiFailure extends RuntimeException {
   static ApiFailure unprocessable(String why) {
     return new ApiFailure(
         422, "Invalid", "the server rejected our request due to an error in our request: " + why);
-  }
-
-  static ApiFailure tooLarge(String why) {
-    return new ApiFailure(413, "RequestEntityTooLarge", why);
   }
 }

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The API server with its store. Every operation is immediate, at the event queue's time; its
-/// clients add latency and faults.
+/// The simulated API server and its store. Every operation completes immediately; clients add
+/// latency and faults.
 ///
-/// What holds: each stored change makes one resource version, from one counter for all objects; a
-/// write that changes nothing makes none and is told to nobody. Names are unique in a kind. An
-/// object is never changed in place: what `get` gives stays as it is.
+/// Each stored change gets the next resourceVersion from a single counter. A write that changes
+/// nothing gets none and causes no watch event. Names are unique within a kind. Stored objects are
+/// never mutated.
 public final class ApiServer {
 
   private final EventQueue queue;
@@ -27,9 +27,6 @@ public final class ApiServer {
   private long version = 1;
   private long made;
 
-  /// An empty one.
-  ///
-  /// @param admission asked before each write of metadata or spec
   public ApiServer(EventQueue queue, Admission admission) {
     this.queue = queue;
     for (Kind<?> kind : Kind.ALL) {
@@ -38,22 +35,20 @@ public final class ApiServer {
     this.writes = new Writes(this, queue, admission);
   }
 
-  /// The same server, as `who` uses it: that name stands in [Change#who()].
+  /// A client whose writes are attributed to `who` in [Change#who()].
   public ApiClient as(String who) {
     return new ApiClient(this, writes, who);
   }
 
-  /// How what is stored here reads.
   public StoredViews views() {
     return views;
   }
 
-  /// The object of that name; empty when there is none.
   public <T extends HasMetadata> Optional<T> get(Kind<T> kind, String name) {
     return Optional.ofNullable(shelf(kind).byName.get(name));
   }
 
-  /// All objects of a kind, by name.
+  /// All objects of a kind, sorted by name.
   public <T extends HasMetadata> List<T> list(Kind<T> kind) {
     return List.copyOf(shelf(kind).byName.values());
   }
@@ -63,8 +58,8 @@ public final class ApiServer {
     return version;
   }
 
-  /// Tells of every change of a kind from now on, in order. Called within the write: whoever wants
-  /// to write in turn puts that on the event queue.
+  /// Subscribes to all future changes of a kind. The listener is called during the write, so it
+  /// must schedule any writes of its own on the event queue.
   public <T extends HasMetadata> Subscription subscribe(
       Kind<T> kind, Consumer<Change<T>> listener) {
     List<Consumer<Change<T>>> listeners = shelf(kind).listeners;
@@ -72,12 +67,11 @@ public final class ApiServer {
     return () -> listeners.remove(listener);
   }
 
-  /// Tells of every change of any kind, in order, before subscribers of the kind hear of it.
+  /// Observes all changes of every kind. Observers are called before subscribers.
   public void observe(Consumer<Change<?>> observer) {
     observers.add(observer);
   }
 
-  /// The events that were recorded.
   public EventLog events() {
     return events;
   }
@@ -86,13 +80,12 @@ public final class ApiServer {
     return ++version;
   }
 
-  /// A UID, unlike any other of this server.
   String nextUid() {
     made++;
     return "%08x-0000-4000-8000-%012x".formatted(made, made);
   }
 
-  /// A suffix for generated names, unlike any other of this server.
+  /// A unique suffix for `generateName`.
   String nextSuffix() {
     made++;
     return Long.toString(made, Character.MAX_RADIX);
@@ -108,11 +101,11 @@ public final class ApiServer {
     }
     Change<T> change = new Change<>(number, queue.now(), who, kind, name, before, after);
     observers.forEach(observer -> observer.accept(change));
-    // A listener may come or go meanwhile.
+    // Copied because a listener may subscribe or unsubscribe during the call.
     List.copyOf(shelf.listeners).forEach(listener -> listener.accept(change));
   }
 
-  @SuppressWarnings("unchecked") // a kind's shelf holds its objects: only store() fills it
+  @SuppressWarnings("unchecked") // store() adds only objects of the matching kind
   private <T extends HasMetadata> Shelf<T> shelf(Kind<T> kind) {
     Shelf<?> shelf = shelves.get(kind);
     if (shelf == null) {

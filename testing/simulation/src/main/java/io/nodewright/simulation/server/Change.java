@@ -4,15 +4,12 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A write that was stored.
+/// A write that the API server stored.
 ///
-/// @param number the resource version it made; grows by one with each change of any object
-/// @param at when
-/// @param who wrote
-/// @param kind of the object
-/// @param name of the object
-/// @param before the object before; null when it was created
-/// @param after the object after; null when it is gone
+/// @param number the resulting resourceVersion
+/// @param who the name of the client that wrote
+/// @param before null if the object was created
+/// @param after null if the object was removed
 public record Change<T extends HasMetadata>(
     long number,
     Instant at,
@@ -22,17 +19,13 @@ public record Change<T extends HasMetadata>(
     @Nullable T before,
     @Nullable T after) {
 
-  /// What happened to the object.
+  /// The watch event type.
   public enum Type {
-    /// It was created.
     ADDED,
-    /// It was changed.
     MODIFIED,
-    /// It is gone.
     DELETED
   }
 
-  /// What happened to the object.
   public Type type() {
     if (before == null) {
       return Type.ADDED;
@@ -40,7 +33,8 @@ public record Change<T extends HasMetadata>(
     return after == null ? Type.DELETED : Type.MODIFIED;
   }
 
-  /// The object as it is, or was last. A deleted one carries the version of its deletion.
+  /// The object after the change, or its last state if it was removed. A removed object has the
+  /// resourceVersion of its deletion.
   public T object() {
     T object = after == null ? before : after;
     if (object == null) {

@@ -8,14 +8,14 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.nodewright.api.v1alpha1.NodeWright;
 
-/// What the API server fills in when an object is created.
+/// The defaults that the API server applies when an object is created.
 final class Creation {
 
   private static final int DEFAULT_BACKOFF_LIMIT = 6;
 
   private Creation() {}
 
-  /// Prepares a new object, which is nobody's yet.
+  /// Applies the defaults in place, so `created` must not be shared yet.
   static <T extends HasMetadata> void prepare(Kind<T> kind, T created) {
     if (created instanceof Job job) {
       job.setStatus(new JobStatus());

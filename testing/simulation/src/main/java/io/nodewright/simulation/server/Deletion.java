@@ -1,36 +1,34 @@
 package io.nodewright.simulation.server;
 
-/// How an object is to be deleted.
+/// The options of a delete request.
 ///
-/// @param uid the object's, as a precondition; empty for whatever has the name
-/// @param propagation what becomes of the objects it owns
-/// @param graceSeconds for Pods; negative for the Pod's own, 0 forces
+/// @param uid a precondition; empty for none
+/// @param graceSeconds applies to Pods: negative for the Pod's own grace period, 0 to force
 public record Deletion(String uid, Propagation propagation, long graceSeconds) {
 
-  /// What becomes of objects that the deleted one owns.
+  /// What happens to the dependents of the deleted object.
   public enum Propagation {
-    /// They are collected after it is gone.
+    /// Dependents are deleted after their owner is gone.
     BACKGROUND,
-    /// They are collected first; until then its name is taken.
+    /// Dependents are deleted first, and the owner keeps its name until then.
     FOREGROUND,
-    /// They stay, without an owner.
+    /// Dependents are kept, and lose their owner reference.
     ORPHAN
   }
 
-  /// An ordinary deletion of whatever has the name.
+  /// A background deletion without preconditions.
   public static final Deletion PLAIN = new Deletion("", Propagation.BACKGROUND, -1);
 
-  /// An ordinary deletion of the object with that UID.
+  /// A background deletion of the object with that UID.
   public static Deletion of(String uid) {
     return new Deletion(uid, Propagation.BACKGROUND, -1);
   }
 
-  /// The same, with what it owns going first.
+  /// A copy with foreground propagation.
   public Deletion foreground() {
     return new Deletion(uid, Propagation.FOREGROUND, graceSeconds);
   }
 
-  /// The same, with another grace period.
   public Deletion withGrace(long seconds) {
     return new Deletion(uid, propagation, seconds);
   }

@@ -4,12 +4,12 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Events that were recorded: counted, not kept.
+/// Counts Kubernetes events without storing them.
 public final class EventLog {
 
   private final SortedMap<Entry, Integer> counts = new TreeMap<>();
 
-  /// Records an event.
+  /// Counts an event.
   ///
   /// @param regardingKind such as `Node`
   /// @param regarding the object's name
@@ -17,25 +17,11 @@ public final class EventLog {
     counts.merge(new Entry(regardingKind, regarding, reason, action), 1, Integer::sum);
   }
 
-  /// How often each was recorded.
   public SortedMap<Entry, Integer> counts() {
     return Collections.unmodifiableSortedMap(counts);
   }
 
-  /// How often any with that reason was recorded on that object.
-  public int count(String regardingKind, String regarding, String reason) {
-    return counts.entrySet().stream()
-        .filter(each -> each.getKey().regardingKind.equals(regardingKind))
-        .filter(each -> each.getKey().regarding.equals(regarding))
-        .filter(each -> each.getKey().reason.equals(reason))
-        .mapToInt(each -> each.getValue())
-        .sum();
-  }
-
-  /// What is alike in events that are counted together.
-  ///
-  /// @param regardingKind kind of the object it is on
-  /// @param regarding name of that object
+  /// The fields by which events are grouped for counting.
   public record Entry(String regardingKind, String regarding, String reason, String action)
       implements Comparable<Entry> {
 

@@ -8,7 +8,7 @@ public interface Evictor {
 
   /// Deletes a Pod if its disruption budget allows it.
   ///
-  /// @throws ApiFailure 404; 409 when the Pod has another UID; 429 with the cause of a refusal
+  /// @throws ApiFailure 404; 409 if the Pod has another UID; 429 if the budget does not allow it
   void evict(ApiClient client, String pod, Deletion deletion);
 
   /// A dry run: the budget's refusal, or empty if the Pod could be evicted.

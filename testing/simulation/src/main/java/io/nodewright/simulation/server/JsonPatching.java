@@ -8,13 +8,13 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A JSON Patch (RFC 6902) as the API server applies it: all operations or none. A test for null
-/// holds where the last name of its path is absent, and fails where more of the path is.
+/// A JSON Patch (RFC 6902), applied atomically as by the API server. A `test` for null passes if
+/// only the last segment of its path is absent, and fails if a parent is absent too.
 final class JsonPatching {
 
   private final List<Operation> operations = new ArrayList<>();
 
-  /// @throws ApiFailure 400 for what is no JSON Patch
+  /// @throws ApiFailure 400 if the body is not a JSON Patch
   JsonPatching(JsonNode patch) {
     if (!(patch instanceof ArrayNode all)) {
       throw new ApiFailure(400, "BadRequest", "a JSON Patch is a list of operations");
@@ -29,7 +29,7 @@ final class JsonPatching {
     }
   }
 
-  /// Where its operations point.
+  /// The path of each operation.
   List<List<String>> paths() {
     List<List<String>> paths = new ArrayList<>(operations.size());
     for (Operation operation : operations) {
@@ -38,8 +38,8 @@ final class JsonPatching {
     return paths;
   }
 
-  /// Whether it sets a value at that place and does nothing else there or within, so that it does
-  /// not matter what was there.
+  /// Whether the patch's only operation at or below this path is one `add` of the whole value, so
+  /// that the old value is irrelevant.
   boolean setsAnew(List<String> place) {
     int touching = 0;
     int setting = 0;
@@ -53,7 +53,7 @@ final class JsonPatching {
     return touching == 1 && setting == 1;
   }
 
-  /// @throws ApiFailure 422 when an operation does not apply
+  /// @throws ApiFailure 422 if an operation does not apply
   JsonNode apply(JsonNode document) {
     JsonNode result = document.deepCopy();
     for (Operation operation : operations) {

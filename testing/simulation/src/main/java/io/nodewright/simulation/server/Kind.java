@@ -16,13 +16,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The kinds of objects that the API server stores. Namespaced ones are all in one namespace, the
-/// operator's.
+/// A kind of object that the simulated API server stores. Objects are keyed by name alone,
+/// regardless of namespace.
 ///
-/// @param <T> the Java type of its objects, which are never changed once stored
+/// @param <T> the Java type of its objects, which are never mutated once stored
 public final class Kind<T extends HasMetadata> {
 
-  /// Nodes.
   public static final Kind<Node> NODE =
       new Kind<>(
           "Node",
@@ -38,7 +37,6 @@ public final class Kind<T extends HasMetadata> {
           },
           Generations.NONE);
 
-  /// NodeWrights.
   public static final Kind<NodeWright> NODEWRIGHT =
       new Kind<>(
           "NodeWright",
@@ -57,7 +55,6 @@ public final class Kind<T extends HasMetadata> {
           },
           Generations.OF_SPEC);
 
-  /// DeploymentPolicies.
   public static final Kind<DeploymentPolicy> DEPLOYMENT_POLICY =
       new Kind<>(
           "DeploymentPolicy",
@@ -74,7 +71,6 @@ public final class Kind<T extends HasMetadata> {
           (into, _) -> into,
           Generations.OF_SPEC);
 
-  /// MaintenancePolicies.
   public static final Kind<MaintenancePolicy> MAINTENANCE_POLICY =
       new Kind<>(
           "MaintenancePolicy",
@@ -95,7 +91,6 @@ public final class Kind<T extends HasMetadata> {
           },
           Generations.OF_SPEC);
 
-  /// Jobs.
   public static final Kind<Job> JOB =
       new Kind<>(
           "Job",
@@ -110,7 +105,6 @@ public final class Kind<T extends HasMetadata> {
           },
           Generations.OF_SPEC);
 
-  /// Pods.
   public static final Kind<Pod> POD =
       new Kind<>(
           "Pod",
@@ -125,7 +119,6 @@ public final class Kind<T extends HasMetadata> {
           },
           Generations.OF_SPEC);
 
-  /// ConfigMaps.
   public static final Kind<ConfigMap> CONFIG_MAP =
       new Kind<>(
           "ConfigMap",
@@ -144,7 +137,6 @@ public final class Kind<T extends HasMetadata> {
           (into, _) -> into,
           Generations.NONE);
 
-  /// Leases.
   public static final Kind<Lease> LEASE =
       new Kind<>(
           "Lease",
@@ -156,7 +148,6 @@ public final class Kind<T extends HasMetadata> {
           (into, _) -> into,
           Generations.NONE);
 
-  /// All of them.
   public static final List<Kind<?>> ALL =
       List.of(NODE, NODEWRIGHT, DEPLOYMENT_POLICY, MAINTENANCE_POLICY, JOB, POD, CONFIG_MAP, LEASE);
 
@@ -188,8 +179,7 @@ public final class Kind<T extends HasMetadata> {
     this.generations = generations;
   }
 
-  /// The kind of a Java type.
-  @SuppressWarnings("unchecked") // the types are compared
+  @SuppressWarnings("unchecked") // the loop checks the type
   public static <T extends HasMetadata> Kind<T> of(Class<? extends HasMetadata> type) {
     for (Kind<?> kind : ALL) {
       if (kind.type == type) {
@@ -199,22 +189,22 @@ public final class Kind<T extends HasMetadata> {
     throw new IllegalStateException("the simulated API server does not store " + type.getName());
   }
 
-  /// Its name, such as `Job`.
+  /// The kind's name, such as `Job`.
   public String name() {
     return name;
   }
 
-  /// What messages of the API server call it, such as `jobs.batch`.
+  /// The resource name in API server messages, such as `jobs.batch`.
   public String plural() {
     return plural;
   }
 
-  /// The Java type of its objects.
   public Class<T> type() {
     return type;
   }
 
-  /// A copy with metadata of its own, which may be changed; all else is shared and may not.
+  /// A copy whose metadata may be mutated. Everything else is shared with the original and must not
+  /// be.
   public T copy(T object) {
     return copy.apply(Metadata.copy(object.getMetadata()), object);
   }
@@ -231,7 +221,7 @@ public final class Kind<T extends HasMetadata> {
     return Objects.equals(status.apply(one), status.apply(other));
   }
 
-  /// `into` with the status of `from`.
+  /// Sets the status of `into` to that of `from`, and returns `into`.
   T withStatusOf(T into, T from) {
     return takeStatus.apply(into, from);
   }

@@ -37,13 +37,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/// A member of an object that patches may touch: where it stands, how it is read as JSON and how it
-/// is set. What no member stands for cannot be patched here, and a try fails the simulation.
+/// A field that patches may modify, with its JSON path and accessors. Patching any other field
+/// fails the simulation.
 ///
-/// @param at the path, as names
-/// @param read the value; null for absent
-/// @param write sets the value; null for absent. Gets a copy whose metadata, and the spec or status
-///   that it sets in, are its own
+/// @param at the path segments
+/// @param read returns the value, or null if it is absent
+/// @param write sets the value on a copy of the object, or clears it when given null
 record Member<T>(
     List<String> at, Function<T, @Nullable Object> read, BiConsumer<T, @Nullable JsonNode> write) {
 
@@ -136,8 +135,8 @@ record Member<T>(
           Kind.POD,
           all(List.<Member<Pod>>of()));
 
-  /// All members of a kind that patches may touch.
-  @SuppressWarnings("unchecked") // each list is that of its kind
+  /// The patchable fields of a kind.
+  @SuppressWarnings("unchecked") // each list matches its kind
   static <T extends HasMetadata> List<Member<T>> of(Kind<T> kind) {
     List<?> members = BY_KIND.get(kind);
     if (members == null) {
@@ -265,8 +264,8 @@ record Member<T>(
     return texts;
   }
 
-  /// A value of a member as JSON. Texts and maps of texts, which nearly all patches are about, are
-  /// laid out by hand: the mapper would write and parse them.
+  /// Converts a field's value to JSON. Strings and string maps, which nearly all patches touch,
+  /// bypass the mapper for speed.
   static JsonNode tree(Object value) {
     return switch (value) {
       case String text -> StringNode.valueOf(text);

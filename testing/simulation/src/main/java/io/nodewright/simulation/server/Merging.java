@@ -8,8 +8,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// JSON Merge Patch (RFC 7386), and as much of Kubernetes' strategic merge as is sent: lists of
-/// conditions are merged by `type`, with `$patch: delete`.
+/// JSON Merge Patch (RFC 7386), and the subset of strategic merge patch that the operator uses:
+/// condition lists merged by `type`, with `$patch: delete`.
 final class Merging {
 
   private static final String DIRECTIVE = "$patch";

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The metadata of objects.
+/// Copies and inspects object metadata.
 public final class Metadata {
 
   private Metadata() {}
 
-  /// A copy that may be changed, down to its maps and lists.
+  /// A copy with its own mutable maps and lists.
   public static ObjectMeta copy(ObjectMeta from) {
     ObjectMeta copy = new ObjectMeta();
     copy.setName(from.getName());
@@ -33,17 +33,14 @@ public final class Metadata {
     return copy;
   }
 
-  /// Whether the object is being deleted.
   public static boolean deleting(HasMetadata object) {
     return object.getMetadata().getDeletionTimestamp() != null;
   }
 
-  /// The finalizers of the object.
   public static List<String> finalizers(HasMetadata object) {
     return NullDefaults.list(object.getMetadata().getFinalizers());
   }
 
-  /// Whether it is the object with that UID.
   public static boolean same(HasMetadata object, String uid) {
     return object.getMetadata().getUid().equals(uid);
   }

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/// What the API server refuses whoever asks: sizes, names, labels, fixed fields.
+/// The API server's built-in validation of sizes, names, labels and immutable fields.
 final class ObjectRules {
 
-  /// All annotations of an object, keys and values.
+  /// The limit in bytes for all annotation keys and values of an object.
   static final int ANNOTATIONS = 256 << 10;
 
-  /// The values of a ConfigMap.
+  /// The limit in bytes for all values of a ConfigMap.
   static final int CONFIG_MAP = 1 << 20;
 
-  /// A stored object: what etcd takes.
+  /// etcd's limit in bytes for one object.
   static final int OBJECT = 3 << 19;
 
   private static final int LONGEST_NAME = 253;
@@ -31,7 +31,7 @@ final class ObjectRules {
 
   private ObjectRules() {}
 
-  /// @throws ApiFailure when a new object is refused
+  /// @throws ApiFailure if the new object is invalid
   static <T extends HasMetadata> void check(Kind<T> kind, T created) {
     String name = created.getMetadata().getName();
     if (name.length() > LONGEST_NAME || !NAME.matcher(name).matches()) {
@@ -50,7 +50,7 @@ final class ObjectRules {
         && !NullDefaults.list(job.getSpec().getTemplate().getSpec().getContainers()).isEmpty();
   }
 
-  /// @throws ApiFailure when a change is refused
+  /// @throws ApiFailure if the update is invalid
   static <T extends HasMetadata> void checkChange(Kind<T> kind, T before, T after) {
     if (!Objects.equals(before.getMetadata().getLabels(), after.getMetadata().getLabels())) {
       checkLabels(kind, after);
@@ -115,7 +115,8 @@ final class ObjectRules {
     }
   }
 
-  /// Only large statuses come near the bound; the others are not worth being counted.
+  /// Only a status with many nodes can approach the limit, so others are not serialized to measure
+  /// them.
   private static boolean mayBeLarge(NodeWright nodeWright) {
     return nodeWright.getStatus() != null
         && NullDefaults.map(nodeWright.getStatus().nodeStatus()).size() > 500;
@@ -130,7 +131,7 @@ final class ObjectRules {
   }
 
   private static int bytes(String text) {
-    // Nearly all texts are short; only long ones are worth being encoded.
+    // For speed, short strings are assumed to be ASCII.
     return text.length() < 1_024 ? text.length() : text.getBytes(StandardCharsets.UTF_8).length;
   }
 }

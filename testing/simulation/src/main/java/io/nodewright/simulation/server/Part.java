@@ -1,9 +1,9 @@
 package io.nodewright.simulation.server;
 
-/// Which part of an object a write is for; what it says of the other part is passed over.
+/// The part of an object that a write targets. Changes to the other part are ignored.
 public enum Part {
   /// Metadata and spec.
   OBJECT,
-  /// The status.
+  /// The status subresource.
   STATUS
 }

@@ -1,6 +1,5 @@
 package io.nodewright.simulation.server;
 
-/// The forms of a patch.
 public enum PatchKind {
   /// JSON Patch (RFC 6902): a list of operations, all or none.
   JSON,

@@ -12,16 +12,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Applies the body of a patch: the members that it touches are laid out as JSON, patched as the
-/// RFCs have it, and taken back.
+/// Applies a patch by converting only the fields that it touches to JSON, patching those, and
+/// converting them back.
 final class Patching {
 
   private Patching() {}
 
-  /// The object as the patch wants it; not stored yet.
+  /// Returns a patched copy of the object without storing it.
   ///
-  /// @throws ApiFailure 400 for what is no JSON, 422 for a JSON Patch that does not apply
-  /// @throws IllegalStateException for a member that is not modelled
+  /// @throws ApiFailure 400 if the body is not JSON, 422 if a JSON Patch does not apply
+  /// @throws IllegalStateException if the patch touches a field that is not simulated
   static <T extends HasMetadata> T apply(
       Kind<T> kind, T stored, PatchKind form, String body, Part part) {
     JsonNode patch = parse(body);
@@ -33,7 +33,7 @@ final class Patching {
       if (reached(member.at(), paths)) {
         boolean anew = operations != null && operations.setsAnew(member.at());
         touched.add(new Touched<>(member, anew));
-        // What is set anew may have been anything, and a status is large.
+        // Skip serializing a value that is overwritten anyway, since a status can be large.
         lay(before, member.at(), anew ? null : member.read().apply(stored));
       }
     }
@@ -62,7 +62,7 @@ final class Patching {
     }
   }
 
-  /// A version in a merge is a precondition; in a JSON Patch only a test makes it one.
+  /// A resourceVersion in a merge patch is a precondition. A JSON Patch needs a `test` for that.
   private static <T extends HasMetadata> void checkVersion(
       Kind<T> kind, T stored, T next, PatchKind form) {
     String version = stored.getMetadata().getResourceVersion();
@@ -71,7 +71,7 @@ final class Patching {
     }
   }
 
-  /// Whether one place lies within the other, or is the same.
+  /// Whether one path is a prefix of the other, or they are equal.
   static boolean related(List<String> path, List<String> member) {
     int shared = Math.min(path.size(), member.size());
     for (int i = 0; i < shared; i++) {
@@ -129,7 +129,7 @@ final class Patching {
     return node instanceof NullNode ? null : node;
   }
 
-  /// Where a merge patch changes something: down to what is no object, or an empty one.
+  /// The paths that a merge patch sets: those of its non-object values and empty objects.
   private static List<List<String>> leaves(JsonNode patch) {
     List<List<String>> paths = new ArrayList<>();
     collect(patch, List.of(), paths);
@@ -151,8 +151,6 @@ final class Patching {
     }
   }
 
-  /// A member that a patch touches.
-  ///
-  /// @param anew whether it is set whatever it was
+  /// A field that a patch touches, and whether the patch overwrites it regardless of its old value.
   private record Touched<T>(Member<T> member, boolean anew) {}
 }

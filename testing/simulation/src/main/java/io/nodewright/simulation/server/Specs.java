@@ -4,13 +4,12 @@ import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 
-/// Shallow copies of specs and statuses, of which single members are then replaced. Fabric8's
-/// builders copy all the way down, which for a Job is its whole Pod template.
+/// Shallow copies of specs and statuses, for replacing single fields. fabric8's builders make deep
+/// copies, which for a Job includes its whole Pod template.
 public final class Specs {
 
   private Specs() {}
 
-  /// A copy that shares its values.
   public static NodeSpec copy(NodeSpec from) {
     NodeSpec copy = new NodeSpec();
     copy.setConfigSource(from.getConfigSource());
@@ -23,7 +22,7 @@ public final class Specs {
     return copy;
   }
 
-  /// A copy that shares its values; of a status only what is modelled: conditions and node info.
+  /// Copies only the simulated fields: conditions and node info.
   public static NodeStatus copy(NodeStatus from) {
     NodeStatus copy = new NodeStatus();
     copy.setConditions(from.getConditions());
@@ -31,7 +30,6 @@ public final class Specs {
     return copy;
   }
 
-  /// A copy that shares its values.
   public static JobSpec copy(JobSpec from) {
     return new JobSpec(
         from.getActiveDeadlineSeconds(),

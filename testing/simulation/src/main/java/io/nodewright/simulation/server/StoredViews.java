@@ -1,11 +1,8 @@
 package io.nodewright.simulation.server;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.nodewright.api.job.AttemptViews;
 import io.nodewright.api.job.JobViews;
-import io.nodewright.api.job.OwnedAttempt;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -16,8 +13,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// How stored objects read, made once for all who look: each process of the operator, the cluster
-/// state and every invariant. Stored objects never change, so the object itself is the key.
+/// Caches the decoded views of stored objects for the cluster state and all invariants. Stored
+/// objects are immutable, so they are looked up by identity.
 public final class StoredViews {
 
   private final Views<NodeWright, NodeWrightView> nodeWrights =
@@ -27,28 +24,20 @@ public final class StoredViews {
                   ? NodeWrightViews.of(stored)
                   : NodeWrightViews.of(stored, known.object, known.view));
   private final Views<Job, Optional<JobFacts>> jobs = new Views<>((job, _) -> JobViews.of(job));
-  private final Views<Pod, Optional<OwnedAttempt>> attempts =
-      new Views<>((pod, _) -> AttemptViews.of(pod));
 
   StoredViews() {}
 
-  /// A NodeWright, as the operator reads it.
   public NodeWrightView nodeWright(NodeWright stored) {
     return nodeWrights.of(stored);
   }
 
-  /// A Job; empty when it is none of ours.
+  /// The decoded Job; empty if the operator did not create it.
   public Optional<JobFacts> job(Job stored) {
     return jobs.of(stored);
   }
 
-  /// A Pod; empty when it is none of ours.
-  public Optional<OwnedAttempt> attempt(Pod stored) {
-    return attempts.of(stored);
-  }
-
-  /// Of each object the two versions read last: changes are checked by the one before and the one
-  /// after.
+  /// Caches two versions of each object, because a change is checked against both its old and its
+  /// new state.
   private static final class Views<T extends HasMetadata, V> {
 
     private final BiFunction<T, @Nullable Seen<T, V>, V> codec;
@@ -58,7 +47,7 @@ public final class StoredViews {
       this.codec = codec;
     }
 
-    @SuppressWarnings("ReferenceEquality") // the object is the key: it never changes
+    @SuppressWarnings("ReferenceEquality") // stored objects are immutable
     private V of(T stored) {
       Latest<T, V> known = byUid.get(stored.getMetadata().getUid());
       Seen<T, V> newest = known == null ? null : known.newest;

@@ -1,8 +1,8 @@
 package io.nodewright.simulation.server;
 
-/// Something that can be ended.
+/// A registration for changes from the API server.
 @FunctionalInterface
 public interface Subscription {
-  /// Ends it; nothing is told any more.
+  /// Stops further notifications.
   void end();
 }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What lies between the API server and one subscriber of one kind: a list, then changes, late, as
-/// the fault plan has it. Changes never overtake each other; a list replaces all that was told.
+/// One subscriber's list and watch of one kind, with the delays and faults of the fault plan.
+/// Events are never reordered, and a list replaces everything delivered before it.
 public final class WatchStream<T extends HasMetadata> {
 
   private static final Duration LIST_LATENCY = Duration.ofMillis(5);
@@ -52,9 +52,9 @@ public final class WatchStream<T extends HasMetadata> {
     this.lastDelivery = queue.now();
   }
 
-  /// Lists soon, and watches from there.
+  /// Schedules the initial list, and watches from there.
   ///
-  /// @param subscriber who watches, for the fault plan
+  /// @param subscriber identifies the watcher to the fault plan
   public static <T extends HasMetadata> WatchStream<T> open(
       EventQueue queue,
       ApiServer server,
@@ -69,16 +69,16 @@ public final class WatchStream<T extends HasMetadata> {
     return line;
   }
 
-  /// Ends it: nothing arrives any more.
+  /// Closes the watch and drops undelivered events.
   public void close() {
     closed = true;
     disconnect();
   }
 
-  /// Breaks it off, as an API server does that goes away.
+  /// Disconnects the watch, as an API server restart does.
   ///
-  /// @param until how long until the subscriber lists anew
-  /// @param emptyFirst whether the first list is empty, wrongly
+  /// @param until the time until the subscriber relists
+  /// @param emptyFirst whether the first list is wrongly empty
   public void breakOff(Duration until, boolean emptyFirst) {
     disconnect();
     listAfter(until, emptyFirst);
@@ -129,8 +129,8 @@ public final class WatchStream<T extends HasMetadata> {
       return;
     }
     Merging<T> waiting = merging.get(change.name());
-    // No server merges a deletion with a new object of that name, nor with the object's beginning:
-    // a watch that tells of an end has told of the beginning.
+    // A deletion is never merged with the object's creation, or with a new object of the same name:
+    // a watch that reports a deletion has always reported the creation.
     if (waiting != null
         && waiting.entry.waits()
         && sameObject(waiting.latest, change)
@@ -186,17 +186,17 @@ public final class WatchStream<T extends HasMetadata> {
     }
   }
 
-  /// Who is told.
+  /// Receives the lists and events of a watch.
   public interface Listener<T extends HasMetadata> {
     /// Whether the watch covers this object.
     boolean selects(T object);
 
-    /// All objects there are, or seem to be; what was told before and is not among them is gone.
+    /// Receives a full list. Objects that were delivered earlier and are missing from it count as
+    /// deleted.
     ///
-    /// @param version the list's resource version
+    /// @param version the list's resourceVersion
     void listed(List<T> all, long version);
 
-    /// One change.
     void changed(Change<T> change);
   }
 

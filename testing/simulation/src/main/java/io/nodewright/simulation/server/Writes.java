@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/// What each kind of write does to what is stored.
+/// Implements the API server's create, update, patch and delete operations.
 final class Writes {
 
-  /// Holds an object while what it owns goes first.
+  /// The finalizer that keeps an object until its dependents are deleted.
   static final String FOREGROUND = "foregroundDeletion";
 
-  /// Holds an object until what it owns has lost it as an owner.
+  /// The finalizer that keeps an object until its dependents have lost their owner references.
   static final String ORPHAN = "orphan";
 
   private static final long DEFAULT_GRACE = 30;
@@ -138,7 +138,7 @@ final class Writes {
     }
   }
 
-  /// A Pod that no kubelet has to end goes at once.
+  /// A finished or unscheduled Pod is deleted without a grace period.
   private static long grace(Pod pod, Deletion deletion) {
     String phase = pod.getStatus() == null ? "" : NullDefaults.text(pod.getStatus().getPhase());
     if (phase.equals("Succeeded")
@@ -153,11 +153,11 @@ final class Writes {
     return own == null ? DEFAULT_GRACE : own;
   }
 
-  /// @param wanted a copy that is nobody's yet
+  /// @param wanted an unshared copy, which this method may mutate
   private <T extends HasMetadata> T update(
       String who, Kind<T> kind, T stored, T wanted, Part part) {
-    // A status write of a node or a Pod also takes labels and annotations, which nobody here sends
-    // with it.
+    // A real status update of a Node or Pod can also change labels and annotations, but no client
+    // here relies on that.
     T next =
         switch (part) {
           case OBJECT -> kind.withStatusOf(wanted, stored);
@@ -195,7 +195,7 @@ final class Writes {
         kind, name, "metadata.uid: Invalid value: \"%s\": field is immutable".formatted(wanted));
   }
 
-  /// What no client sets.
+  /// Restores the metadata fields that clients cannot set.
   private static void fixed(ObjectMeta next, ObjectMeta stored) {
     next.setName(stored.getName());
     next.setUid(stored.getUid());

@@ -1,5 +1,5 @@
-/// etcd and the API server: stored objects, versions, conditional writes, deletion, watches,
-/// limits. Only what is written is kept, in the form in which it is stored.
+/// A model of etcd and the API server: stored objects, resourceVersions, conditional writes,
+/// deletion, watches and size limits.
 @NullMarked
 package io.nodewright.simulation.server;
 

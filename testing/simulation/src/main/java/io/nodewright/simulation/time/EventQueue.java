@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.PriorityQueue;
 
-/// What is to happen, in virtual time. Events run one at a time, the earliest first; of two at the
-/// same time the one that was put down first. Not for use by several threads.
+/// A queue of events in virtual time. Events run one at a time, earliest first, and ties run in the
+/// order in which they were scheduled. Not thread-safe.
 public final class EventQueue {
 
   private final PriorityQueue<Entry> entries = new PriorityQueue<>();
@@ -14,42 +14,39 @@ public final class EventQueue {
   private long put;
   private long ran;
 
-  /// An empty event queue.
-  ///
-  /// @param start the time at which it begins
   public EventQueue(Instant start) {
     this.now = start;
   }
 
-  /// The virtual time: that of the event that runs or ran last.
+  /// The virtual time, which is that of the current or most recent event.
   public Instant now() {
     return now;
   }
 
-  /// Puts an event down.
+  /// Schedules an event.
   ///
-  /// @param when a time that is past counts as now
-  /// @param what told when the event throws, and in traces; a constant text costs nothing
+  /// @param when a time in the past counts as now
+  /// @param what the event's name in error messages and hot-loop reports
   public Entry at(Instant when, String what, Runnable act) {
     Entry entry = new Entry(when.isBefore(now) ? now : when, put++, what, act);
     entries.add(entry);
     return entry;
   }
 
-  /// Puts an event down for so long after now.
+  /// Schedules an event after a delay.
   public Entry after(Duration wait, String what, Runnable act) {
     return at(now.plus(wait), what, act);
   }
 
-  /// Puts an event down for now, after all that is down for now already.
+  /// Schedules an event for now, after those already scheduled for now.
   public Entry soon(String what, Runnable act) {
     return at(now, what, act);
   }
 
-  /// Runs the earliest event and moves the time to it.
+  /// Advances the time to the earliest event and runs it.
   ///
-  /// @return false when there was none; the time then stays
-  /// @throws IllegalStateException when the event threw, with its name and time
+  /// @return false if the queue is empty
+  /// @throws IllegalStateException if the event throws; the message has its name and time
   public boolean step() {
     dropCanceled();
     Entry entry = entries.poll();
@@ -67,27 +64,27 @@ public final class EventQueue {
     return true;
   }
 
-  /// When the earliest event is due; empty when there is none.
+  /// When the earliest event is due; empty if the queue is empty.
   public Optional<Instant> next() {
     dropCanceled();
     return Optional.ofNullable(entries.peek()).map(entry -> entry.when);
   }
 
-  /// Whether an event is due by then.
+  /// Whether any event is due at or before that time.
   public boolean isDueBy(Instant when) {
     dropCanceled();
     Entry entry = entries.peek();
     return entry != null && !entry.when.isAfter(when);
   }
 
-  /// What the earliest event is called; empty text when there is none.
+  /// The name of the earliest event; empty if the queue is empty.
   public String nextWhat() {
     dropCanceled();
     Entry entry = entries.peek();
     return entry == null ? "" : entry.what;
   }
 
-  /// How many events ran.
+  /// How many events have run.
   public long ran() {
     return ran;
   }
@@ -100,10 +97,10 @@ public final class EventQueue {
     }
   }
 
-  /// An event that was put down.
+  /// A scheduled event.
   public static final class Entry implements Comparable<Entry> {
 
-    /// Nothing that waits.
+    /// A placeholder that is never pending.
     public static final Entry NONE = new Entry(Instant.EPOCH, -1, "nothing", () -> {});
 
     static {
@@ -129,19 +126,18 @@ public final class EventQueue {
       this.act = act;
     }
 
-    /// Takes it off the event queue; without effect when it ran.
+    /// Cancels the event. Has no effect if it has already run.
     public void cancel() {
       if (state == State.WAITS) {
         state = State.CANCELED;
       }
     }
 
-    /// Whether it has neither run nor been canceled.
+    /// Whether the event has neither run nor been canceled.
     public boolean waits() {
       return state == State.WAITS;
     }
 
-    /// When it is due.
     public Instant when() {
       return when;
     }

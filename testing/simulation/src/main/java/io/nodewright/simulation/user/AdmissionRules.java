@@ -21,13 +21,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Admission as a cluster with our webhook has it: the rules of `api`, asked with what the nodes
-/// record.
+/// The operator's admission webhook: applies the production [NodeWrightRules], using the package
+/// state recorded on the nodes.
 public final class AdmissionRules implements Admission {
 
   private @Nullable ApiServer server;
 
-  /// Says where the nodes are; before that, edits of NodeWrights are not checked.
+  /// Sets the API server from which nodes are read. Until then, no node counts as having any
+  /// package.
   public void connect(ApiServer of) {
     server = of;
   }
@@ -47,15 +48,15 @@ public final class AdmissionRules implements Admission {
     if (!(before instanceof NodeWright stored)) {
       return NodeWrightRules.onCreate(updated, around(RecordedPackages.NONE));
     }
-    // The rules say so themselves; the nodes need not be read for it.
+    // The rules accept an unchanged spec anyway, so skip reading the nodes.
     return Objects.equals(stored.getSpec(), updated.getSpec())
         ? Review.ACCEPTED
         : NodeWrightRules.onUpdate(
             stored, updated, around(recorded(stored.getMetadata().getName())));
   }
 
-  /// People name policies that are not there yet, or no longer: how a rollout waits for them is
-  /// simulated, so nobody keeps them from it.
+  /// Treats every DeploymentPolicy as present, so that scenarios can exercise rollouts that wait
+  /// for a missing one.
   private static Surroundings around(RecordedPackages recorded) {
     return new Surroundings(recorded, _ -> PolicyPresence.PRESENT);
   }

@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What the command line writes, as it writes it.
+/// The kubectl plugin's commands that edit NodeWrights, with the same writes as the plugin.
 final class Commands {
 
   private final ApiClient client;
@@ -44,7 +44,8 @@ final class Commands {
     return true;
   }
 
-  /// `kubectl patch --subresource=status`, or a restore from a backup without statuses.
+  /// Erases a status, like `kubectl patch --subresource=status` or a restore from a backup without
+  /// statuses.
   <T extends CustomResource<?, ?>> void wipeStatus(Kind<T> kind, String name) {
     client.edit(
         kind,
@@ -60,7 +61,7 @@ final class Commands {
     status(nodeWright, Batches.ALONE);
   }
 
-  /// Pauses are lifted and stopped rollouts started again.
+  /// Resumes paused and disabled NodeWrights, and resets stopped rollouts.
   void calm() {
     for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
       String name = each.getMetadata().getName();

@@ -3,19 +3,19 @@ package io.nodewright.simulation.user;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.nodewright.api.Keys;
 
-/// The taints that gate a node until its NodeWrights are through with it, spelled here by
-/// themselves: invariants and users do not ask the operator what they are.
+/// The runtime-required taints. They are defined here again so that invariants and simulated users
+/// do not depend on the operator's definition.
 public final class Gates {
 
-  /// The one that every run's operator is set to.
+  /// The taint that the operator is configured with in every run.
   public static final Taint CONFIGURED = taint(Keys.GROUP);
 
-  /// That of older operators.
+  /// The taint of older operators.
   public static final Taint LEGACY = taint(Keys.LEGACY_GROUP);
 
   private Gates() {}
 
-  /// Whether a taint gates a node: key, value and effect are those of one of the two.
+  /// Whether the taint equals [#CONFIGURED] or [#LEGACY] in key, value and effect.
   public static boolean gates(Taint taint) {
     return same(taint, CONFIGURED) || same(taint, LEGACY);
   }

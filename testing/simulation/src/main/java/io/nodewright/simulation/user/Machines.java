@@ -4,12 +4,10 @@ import io.fabric8.kubernetes.api.model.Taint;
 import java.util.List;
 import java.util.Map;
 
-/// Puts machines into the cluster.
+/// Adds machines to the cluster.
 @FunctionalInterface
 public interface Machines {
 
-  /// Adds a machine and boots it.
-  ///
-  /// @param taints that its kubelet registers it with
+  /// Adds and boots a machine whose kubelet registers its Node with the given labels and taints.
   void add(String name, Map<String, String> labels, List<Taint> taints);
 }

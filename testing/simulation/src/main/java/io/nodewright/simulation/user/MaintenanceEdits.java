@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /// Edits of the windows of all MaintenancePolicies.
 final class MaintenanceEdits {
 
-  /// No run takes place in July.
+  /// A window that never opens during a run, because no run takes place in July.
   private static final List<MaintenanceWindow> CLOSED =
       List.of(new MaintenanceWindow("0 12 1 7 *", "1h", null));
 

@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// What happens to nodes and machines.
+/// Performs the user actions on nodes and machines.
 final class NodeUserActions {
 
   private static final String TAINT = "example.com/maintenance";
@@ -166,7 +166,7 @@ final class NodeUserActions {
           stored.getMetadata().setAnnotations(annotations);
           String uid = stored.getMetadata().getUid();
           Spoilt known = spoilt.get(node + " " + key);
-          // What is spoilt twice is repaired to what was there at first.
+          // A record that is corrupted twice is repaired to its original value.
           String first =
               known != null && known.uid.equals(uid) && known.text.equals(before)
                   ? known.before
@@ -182,12 +182,13 @@ final class NodeUserActions {
     }
   }
 
-  /// Machines have power, kubelets work, labels, taints and records are as they were.
+  /// Powers on all machines, restarts kubelets, repairs corrupted records, and removes the labels
+  /// and taints that block work.
   void calm() {
     spoilt.values().forEach(this::repair);
     spoilt.clear();
     for (Machine machine : cluster.machines().values()) {
-      // A kubelet that took no notice of a Pod takes notice when it starts.
+      // A restart makes the kubelet pick up the Pods that it ignored.
       if (machine.on()) {
         machine.kubelet().stop(false);
         machine.kubelet().start(false);
@@ -270,7 +271,9 @@ final class NodeUserActions {
     return Optional.ofNullable(cluster.machines().get(node));
   }
 
-  /// @param text what it was spoilt with
-  /// @param before what was there; empty for nothing
+  /// An annotation that a user corrupted.
+  ///
+  /// @param text the corrupt value
+  /// @param before the original value; empty if there was none
   private record Spoilt(String node, String key, String uid, String text, String before) {}
 }

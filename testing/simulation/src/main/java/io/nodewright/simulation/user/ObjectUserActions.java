@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What people do to Jobs, Pods and ConfigMaps of ours.
+/// Performs the user actions on the operator's Jobs, Pods and ConfigMaps.
 final class ObjectUserActions {
 
   private static final Duration STUCK = Duration.ofSeconds(45);
@@ -164,7 +164,7 @@ final class ObjectUserActions {
     foreign.clear();
   }
 
-  /// Names are free, and what cannot end is forced to.
+  /// Deletes the Jobs with conflicting names, and force-deletes Pods that are stuck terminating.
   void calm() {
     giveNamesBack();
     forceStuckPods();

@@ -36,7 +36,7 @@ import java.util.function.UnaryOperator;
 
 /// The plugin's commands that edit Nodes, with the same writes as `io.nodewright.cli.edit`. Users
 /// never pass `--abandon-uninstall` or run `update-state`: those are deliberate overrides, after
-/// which no invariant could judge the host. Each method returns false if the plugin would refuse.
+/// which no invariant could check the host. Each method returns false if the plugin would refuse.
 final class RecordCommands {
 
   private final ApiClient client;
@@ -45,7 +45,7 @@ final class RecordCommands {
     this.client = client;
   }
 
-  /// `package rerun`.
+  /// The plugin's `package rerun` command.
   boolean rerun(UserAction.Rerun rerun) {
     Optional<NodeWrightView> view = nodeWright(rerun.nodeWright());
     Optional<Node> node = client.get(Kind.NODE, rerun.node());
@@ -98,7 +98,7 @@ final class RecordCommands {
             spec.interrupt() instanceof Interrupt.Of && stage != Stage.POST_INTERRUPT);
   }
 
-  /// `reset --package`.
+  /// The plugin's `reset --package` command.
   boolean resetPackage(String nodeWright, String name) {
     List<Node> nodes = client.list(Kind.NODE);
     if (refused(nodes, nodeWright, name)) {
@@ -203,7 +203,7 @@ final class RecordCommands {
         && nodes.stream().anyMatch(node -> uninstalls(node, nodeWright, name));
   }
 
-  /// @param name of the package; empty for any
+  /// @param name the package's name; empty for any package
   private static boolean uninstalls(Node node, String nodeWright, String name) {
     return entries(node, nodeWright).values().stream()
         .filter(entry -> name.isEmpty() || entry.ref().name().equals(name))
@@ -260,7 +260,8 @@ final class RecordCommands {
     return client.get(Kind.NODEWRIGHT, name).map(NodeWrightViews::of);
   }
 
-  /// None if the annotation cannot be read: the plugin skips such a node.
+  /// The node's package records; empty if the annotation is unreadable, since the plugin skips such
+  /// a node.
   private static SortedMap<PackageRef, PackageRecord> entries(Node node, String nodeWright) {
     String text =
         NullDefaults.map(node.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));

@@ -87,7 +87,8 @@ final class SpecEdits {
         });
   }
 
-  /// Back as it was, without edges: what they name may have moved on.
+  /// Restores the package's initial definition, but without dependencies, whose versions may have
+  /// changed.
   void add(UserAction.AddPackage edit) {
     PackageDefinition first = atFirst(edit.nodeWright()).get(edit.name());
     if (first == null) {
@@ -109,7 +110,7 @@ final class SpecEdits {
         });
   }
 
-  /// Nothing on a package that has no uninstall.
+  /// Has no effect on a package whose uninstall is not enabled.
   void askUninstall(UserAction.AskUninstall edit) {
     packages(
         edit.nodeWright(),
@@ -194,8 +195,8 @@ final class SpecEdits {
                 edit.cordonAfter()));
   }
 
-  /// Policies that are gone come back, and nothing is uninstalled for good that others need: those
-  /// would wait for ever, as they should.
+  /// Re-creates deleted policies, and cancels the uninstall of packages that others depend on.
+  /// Those would otherwise, correctly, wait forever.
   void calm() {
     for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
       Map<String, PackageDefinition> packages = NullDefaults.map(each.getSpec().packages());

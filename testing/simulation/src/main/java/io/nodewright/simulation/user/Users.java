@@ -13,7 +13,7 @@ import java.time.Duration;
 /// Performs user actions.
 public final class Users {
 
-  /// Under what names others write than operators and the parts of the cluster.
+  /// The client name under which simulated users write.
   public static final String PERSON = "person";
 
   private final SpecEdits specs;
@@ -26,8 +26,6 @@ public final class Users {
   private final Operators operators;
   private final FaultCounts counts;
 
-  /// @param machines makes new ones
-  /// @param counts records each user action
   public Users(
       Scenario scenario,
       VirtualCluster cluster,
@@ -46,14 +44,12 @@ public final class Users {
     this.counts = counts;
   }
 
-  /// Creates what is there at the beginning, beside machines.
+  /// Creates the scenario's initial DeploymentPolicies and NodeWrights.
   public void begin() {
     specs.createAll();
   }
 
-  /// Carries one out. What the API server refuses is left.
-  ///
-  /// @return whether it was done
+  /// Performs one action, and returns false if the API server or the plugin rejects it.
   public boolean perform(UserAction action) {
     try {
       if (!carryOut(action)) {
@@ -69,8 +65,8 @@ public final class Users {
     }
   }
 
-  /// Puts everything right: what was taken away comes back, what holds is lifted, what is stuck is
-  /// forced.
+  /// Repairs everything: restores what was removed, lifts whatever blocks a rollout, and
+  /// force-deletes stuck Pods.
   public void calm() {
     operators.shiftClocks(Duration.ZERO);
     nodes.calm();
@@ -80,12 +76,12 @@ public final class Users {
     commands.calm();
   }
 
-  /// Lifts the cordons that no NodeWright holds.
+  /// Uncordons the nodes whose cordon no NodeWright holds.
   public void uncordon() {
     nodes.uncordon();
   }
 
-  /// Lifts once more what can hold a rollout permanently and may have come about since.
+  /// Resets rollouts that have stopped since [#calm].
   public void calmAgain() {
     commands.calm();
   }

@@ -26,7 +26,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// Facts about Jobs that others disturb: people, taints, nodes that go, owners that go.
+/// Conformance cases for Jobs that are disrupted by users, taints, or the deletion of their node or
+/// owner.
 final class DisturbanceRows {
 
   private DisturbanceRows() {}
@@ -36,34 +37,34 @@ final class DisturbanceRows {
           new Row(
               "an evicted Pod is disrupted, replaced and not counted", DisturbanceRows::evicted),
           new Row(
-              "a Pod deleted by a person is counted and replaced", DisturbanceRows::deletedByHand),
+              "a Pod that a user deletes counts as failed and is replaced", DisturbanceRows::deletedByHand),
           new Row(
-              "podReplacementPolicy Failed: no Pod while another is terminating",
+              "with podReplacementPolicy Failed, no Pod is created while another is terminating",
               DisturbanceRows::replacedWhenFailed),
           new Row(
-              "a suspended Job's Pod is let go before it is deleted",
+              "a suspended Job's Pod loses its tracking finalizer before it is deleted",
               DisturbanceRows::suspendedReleases),
           new Row(
               "a NoExecute taint that is not tolerated disrupts the Pod", DisturbanceRows::taint),
-          new Row("a finite toleration ends in a disruption", DisturbanceRows::finiteToleration),
+          new Row("a Pod is disrupted when its tolerationSeconds expire", DisturbanceRows::finiteToleration),
           new Row(
-              "a Job deleted foreground keeps its name until its Pods are gone",
+              "a Job deleted in the foreground keeps its name until its Pods are gone",
               DisturbanceRows::foreground),
-          new Row("foreground deletion ends the running Pod", DisturbanceRows::foregroundRunning),
+          new Row("foreground deletion terminates the running Pod", DisturbanceRows::foregroundRunning),
           new Row(
               "a Job deleted in the background frees its name at once",
               DisturbanceRows::background),
-          new Row("an orphaned Job leaves its Pod", DisturbanceRows::orphaned),
-          new Row("deleting an archived attempt changes no count", DisturbanceRows::archiveDeleted),
-          new Row("what a deleted NodeWright owned is collected", DisturbanceRows::ownerDeleted),
+          new Row("deleting a Job with orphan propagation keeps its Pod", DisturbanceRows::orphaned),
+          new Row("deleting the Pod of an earlier failed attempt changes no count", DisturbanceRows::archiveDeleted),
+          new Row("the dependents of a deleted NodeWright are garbage-collected", DisturbanceRows::ownerDeleted),
           new Row(
-              "what is created for an owner that is gone is collected",
+              "an object created for a deleted owner is garbage-collected",
               DisturbanceRows::ownerGoneBefore),
           new Row(
-              "a NodeWright deleted foreground goes after its Jobs",
+              "a NodeWright deleted in the foreground is removed after its Jobs",
               DisturbanceRows::ownerForeground),
           new Row(
-              "Pods of a deleted node are collected as disrupted, a minute later",
+              "Pods of a deleted node are garbage-collected as disrupted after about a minute",
               DisturbanceRows::nodeDeleted));
 
   private static Watched hanging(JobWorld world, String what, int limit) {
@@ -80,7 +81,7 @@ final class DisturbanceRows {
     job.untilIs("Complete");
     assertEquals(0, job.failed());
     assertEquals(1, job.pods().size());
-    // The disrupted Pod counts for the pause, though not for the limit.
+    // The disrupted Pod counts towards the back-off, but not towards backoffLimit.
     long gap = Duration.between(Watched.created(pod), Watched.created(job.pod(0))).toSeconds();
     assertBetween(10, 15, gap);
   }

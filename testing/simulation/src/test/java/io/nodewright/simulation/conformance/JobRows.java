@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Facts about Jobs that end by themselves or by their bounds.
+/// Conformance cases for Job completion, retries, deadlines, suspension and TTL.
 final class JobRows {
 
   private JobRows() {}
@@ -28,32 +28,32 @@ final class JobRows {
   static final List<Row> ALL =
       List.of(
           new Row(
-              "a Job whose Pod succeeds meets its criteria, then is Complete", JobRows::completes),
-          new Row("past its retries a Job is Failed by BackoffLimitExceeded", JobRows::fails),
-          new Row("pauses between attempts are 10 s, then 20 s", JobRows::pauses),
+              "a Job whose Pod succeeds gets SuccessCriteriaMet, then Complete", JobRows::completes),
+          new Row("a Job that exhausts its retries fails with BackoffLimitExceeded", JobRows::fails),
+          new Row("the back-off between attempts is 10 s, then 20 s", JobRows::pauses),
           new Row(
-              "the pause counts from the beginning of an attempt whose init container failed",
+              "after an init container fails, the back-off counts from the start of the attempt",
               JobRows::pauseOfLongRun),
           new Row(
-              "a Pod past its own deadline fails in place and is retried", JobRows::podDeadline),
+              "a Pod that exceeds its own deadline fails, is kept and is retried", JobRows::podDeadline),
           new Row(
-              "a Job past its deadline loses its Pod and is Failed by DeadlineExceeded",
+              "a Job that exceeds its deadline deletes its Pod and fails with DeadlineExceeded",
               JobRows::jobDeadline),
           new Row("a failing Job is FailureTarget until its Pods are gone", JobRows::failureTarget),
           new Row("an interrupt is restarted in place until it succeeds", JobRows::restartsInPlace),
-          new Row("a lowered backoffLimit ends a Job by its restarts", JobRows::endedByRestarts),
-          new Row("with allowance 0 the first restart ends the Job", JobRows::endedByFirstRestart),
-          new Row("Pods that the kubelet refuses spend the budget", JobRows::refused),
-          new Row("suspending takes the Pods away and counts no failure", JobRows::suspend),
-          new Row("resuming starts the clock anew", JobRows::resumeClock),
-          new Row("a Job created suspended has no Pod and no clock", JobRows::createdSuspended),
-          new Row("the retry budget survives a pause", JobRows::budgetSurvivesPause),
-          new Row("a finished Job is deleted when its time to live is over", JobRows::timeToLive),
-          new Row("a time to live set later counts from the finish", JobRows::lateTimeToLive),
+          new Row("lowering backoffLimit to the restart count fails the Job", JobRows::endedByRestarts),
+          new Row("with backoffLimit 0, the first restart fails the Job", JobRows::endedByFirstRestart),
+          new Row("Pods that the kubelet rejects count towards backoffLimit", JobRows::refused),
+          new Row("suspending a Job deletes its Pods and counts no failure", JobRows::suspend),
+          new Row("resuming a Job resets its startTime", JobRows::resumeClock),
+          new Row("a Job created suspended has no Pod and no startTime", JobRows::createdSuspended),
+          new Row("the failure count survives a suspension", JobRows::budgetSurvivesPause),
+          new Row("a finished Job is deleted when its TTL expires", JobRows::timeToLive),
+          new Row("a TTL that is set later counts from when the Job finished", JobRows::lateTimeToLive),
           new Row(
               "suspend, TTL and backoffLimit can be changed, the template cannot",
               JobRows::mutable),
-          new Row("a Job's generation counts changes of its spec alone", JobRows::generation));
+          new Row("a Job's generation increases with spec changes and deletion, not with annotations", JobRows::generation));
 
   private static void completes(JobWorld world) {
     Watched job =

@@ -11,24 +11,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// A cluster as one row of the suite uses it: with a node of its own, and names that no other row
-/// uses.
+/// The cluster as one conformance case sees it, with a dedicated node and unique object names.
 public interface JobWorld {
 
-  /// A name that is this row's alone.
+  /// An object name that no other case uses.
   String name(String what);
 
-  /// The row's node, whose kubelet does what the scripts say.
+  /// The case's node, whose kubelet follows [#script].
   String node();
 
-  /// A Node of the row without a kubelet: its Pods stay as they are.
+  /// A Node without a kubelet, whose Pods never change status.
   String silentNode();
 
-  /// What the runs of the step of a Job's Pods come to, one after the other, over all its Pods; the
-  /// last of them again and again. Without a script they succeed quickly.
+  /// Sets the outcomes of successive runs of the Job's init container, across all its Pods. The
+  /// last outcome repeats. Without a script, every run succeeds quickly.
   void script(String job, Run... runs);
 
-  /// The kubelet of the row's node refuses Pods of that Job from now on.
+  /// Makes the kubelet reject the Job's Pods from now on.
   ///
   /// @param reason such as `OutOfcpu`
   void refuse(String job, String reason);
@@ -36,62 +35,53 @@ public interface JobWorld {
   /// Creates an object in the suite's namespace.
   Answer create(HasMetadata object);
 
-  /// The object of that name; empty when there is none.
   <T extends HasMetadata> Optional<T> get(Class<T> kind, String name);
 
   /// The Pods of a Job, oldest first.
   List<Pod> pods(String job);
 
-  /// Sends a patch.
   Answer patch(
       Class<? extends HasMetadata> kind, String name, PatchKind form, String body, Part part);
 
-  /// Asks for a deletion.
   Answer delete(Class<? extends HasMetadata> kind, String name, Deletion deletion);
 
-  /// Evicts a Pod through the API.
+  /// Evicts a Pod through the eviction API.
   Answer evict(String pod);
 
-  /// Waits until something holds.
+  /// Waits until the condition is true.
   ///
-  /// @throws AssertionError when it does not in time
+  /// @throws AssertionError on timeout
   void until(String what, Duration atMost, BooleanSupplier holds);
 
-  /// Lets so much time go by.
+  /// Waits for that long in the cluster's time.
   void pass(Duration time);
 
-  /// The cluster's time.
+  /// The cluster's current time, which may be virtual.
   Instant now();
 
-  /// What one run of a step comes to.
-  ///
-  /// @param takes how long it runs
-  /// @param code its exit code
+  /// One scripted run of a container, with its duration and exit code.
   record Run(Duration takes, int code) {
     private static final Duration QUICK = Duration.ofMillis(200);
 
-    /// It fails soon.
     public static Run fails() {
       return new Run(QUICK, 1);
     }
 
-    /// It succeeds soon.
     public static Run succeeds() {
       return new Run(QUICK, 0);
     }
 
-    /// It runs until somebody ends it.
+    /// Runs until the container is killed.
     public static Run hangs() {
       return new Run(Duration.ofHours(1), 0);
     }
   }
 
-  /// How a request was answered.
+  /// The API server's response.
   ///
-  /// @param code HTTP status; 200 for every success
-  /// @param text what a refusal says
+  /// @param code the HTTP status; 200 for every success
+  /// @param text the error message
   record Answer(int code, String text) {
-    /// Success.
     public static final Answer DONE = new Answer(200, "");
   }
 }

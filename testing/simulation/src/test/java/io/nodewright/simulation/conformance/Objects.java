@@ -22,7 +22,7 @@ final class Objects {
 
   private Objects() {}
 
-  /// A Pod as a package stage has it, with one step.
+  /// A Pod spec like that of a package stage, with one init container.
   static PodSpecBuilder aPod(String node) {
     return new PodSpecBuilder()
         .withNodeName(node)
@@ -53,7 +53,7 @@ final class Objects {
                 .build());
   }
 
-  /// A Job as a package stage has it.
+  /// A Job like that of a package stage.
   static JobBuilder aJob(String name, PodSpec pod, int backoffLimit) {
     return new JobBuilder()
         .withNewMetadata()
@@ -77,7 +77,7 @@ final class Objects {
         .endSpec();
   }
 
-  /// A Job as an interrupt has it: restarted in place, without bound.
+  /// A Job like that of an interrupt, whose container restarts in place without limit.
   static JobBuilder aRestartedJob(String name, PodSpecBuilder pod) {
     return aJob(name, pod.withRestartPolicy("OnFailure").build(), Integer.MAX_VALUE)
         .editSpec()

@@ -2,10 +2,10 @@ package io.nodewright.simulation.conformance;
 
 import java.util.function.Consumer;
 
-/// One fact of the suite.
+/// One case of the conformance suite.
 ///
-/// @param text the fact
-/// @param proof throws when the fact does not hold
+/// @param text the expected behaviour
+/// @param proof throws if the cluster behaves differently
 public record Row(String text, Consumer<JobWorld> proof) {
   @Override
   public String toString() {

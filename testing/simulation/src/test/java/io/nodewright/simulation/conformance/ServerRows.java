@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Facts about conditional writes, deletion and limits of the API server.
+/// Conformance cases for the API server's conditional writes, deletion and size limits.
 final class ServerRows {
 
   private static final String OTHER_UID = "00000000-0000-4000-8000-00000000dead";
@@ -35,35 +35,35 @@ final class ServerRows {
       List.of(
           new Row("a JSON Patch whose test fails changes nothing: 422", ServerRows::testFails),
           new Row("a JSON Patch may test that a key is absent", ServerRows::testAbsent),
-          new Row("a test below a map that is absent fails: 422", ServerRows::testBelowAbsent),
+          new Row("a JSON Patch test of a key in an absent map fails: 422", ServerRows::testBelowAbsent),
           new Row(
-              "removing what is not there fails (422), replacing it adds it",
+              "removing an absent key fails with 422, but replacing it adds it",
               ServerRows::removeMissing),
           new Row("a JSON Patch on an older resource version fails: 422", ServerRows::oldVersion),
-          new Row("a merge patch that names another UID is refused: 422", ServerRows::otherUid),
+          new Row("a merge patch with another UID is rejected: 422", ServerRows::otherUid),
           new Row(
-              "a merge patch that names another version is a conflict: 409",
+              "a merge patch with another resourceVersion is a conflict: 409",
               ServerRows::otherVersion),
           new Row(
-              "node conditions merge by type, and another UID is refused", ServerRows::conditions),
-          new Row("a patch that changes nothing makes no version", ServerRows::noChange),
-          new Row("a deletion that names another UID is a conflict: 409", ServerRows::deleteOther),
-          new Row("a name that is taken: 409 AlreadyExists", ServerRows::taken),
-          new Row("an object with a finalizer goes when the finalizer does", ServerRows::finalizer),
+              "node conditions merge by type, and a patch with another UID is rejected", ServerRows::conditions),
+          new Row("a patch that changes nothing keeps the resourceVersion", ServerRows::noChange),
+          new Row("a deletion with another UID as its precondition is a conflict: 409", ServerRows::deleteOther),
+          new Row("creating an object whose name is taken fails: 409 AlreadyExists", ServerRows::taken),
+          new Row("a deleted object is removed when its last finalizer is", ServerRows::finalizer),
           new Row(
               "generation counts spec changes and the deletion, not metadata or status",
               ServerRows::generation),
           new Row(
-              "a status write leaves the spec, and an object write the status", ServerRows::parts),
-          new Row("a label value of 64 characters is refused: 422", ServerRows::longLabel),
+              "a status write does not change the spec, nor an object write the status", ServerRows::parts),
+          new Row("a label value of 64 characters is rejected: 422", ServerRows::longLabel),
           new Row(
-              "V-size annotations of more than 256 KiB are refused: 422",
+              "annotations of more than 256 KiB are rejected: 422",
               ServerRows::largeAnnotations),
-          new Row("a ConfigMap key with a slash is refused: 422", ServerRows::badKey),
-          new Row("more than 1 MiB in a ConfigMap is refused: 422", ServerRows::largeConfigMap),
-          new Row("V-size a status that etcd does not take is refused", ServerRows::largeStatus),
-          new Row("what is not there cannot be patched or deleted: 404", ServerRows::missing),
-          new Row("a member that the schema does not know is dropped", ServerRows::pruned));
+          new Row("a ConfigMap key with a slash is rejected: 422", ServerRows::badKey),
+          new Row("a ConfigMap of more than 1 MiB is rejected: 422", ServerRows::largeConfigMap),
+          new Row("a status that exceeds etcd's size limit is rejected", ServerRows::largeStatus),
+          new Row("patching or deleting a missing object fails: 404", ServerRows::missing),
+          new Row("a field that is not in the schema is pruned", ServerRows::pruned));
 
   private static void testFails(JobWorld world) {
     String node = world.silentNode();
@@ -200,7 +200,7 @@ final class ServerRows {
     assertEquals(UNPROCESSABLE, strategic(world, node, other).code());
   }
 
-  /// On an object of ours alone: a new node is written by others too.
+  /// Uses a ConfigMap, because controllers also write to a new Node.
   private static void noChange(JobWorld world) {
     String name = world.name("same");
     world.create(aConfigMap(name, Map.of("k", "v")));
@@ -344,8 +344,6 @@ final class ServerRows {
         status(world, name, "{'status':'in_progress','nodeStatus':{'n':'complete'},'nobodys':1}"));
     assertEquals(Map.of("n", "complete"), stored(world, name).getStatus().nodeStatus());
   }
-
-  // --- words
 
   private static Answer json(
       JobWorld world, Class<? extends HasMetadata> kind, String name, String body) {

@@ -4,7 +4,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The simulated cluster keeps to what the suite says of Kubernetes.
+/// Runs the conformance suite against the simulated cluster.
 class VirtualConformanceTest {
 
   static List<Row> rows() {

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// The simulated cluster as the suite's world, one for each row.
+/// A new simulated cluster for one conformance case.
 final class VirtualWorld implements JobWorld {
 
   private static final Duration STEP = Duration.ofMillis(100);
@@ -131,7 +131,7 @@ final class VirtualWorld implements JobWorld {
     boolean[] over = {false};
     queue.after(time, "pass", () -> over[0] = true);
     while (!over[0] && queue.step()) {
-      // on
+      // run events until the time has passed
     }
   }
 

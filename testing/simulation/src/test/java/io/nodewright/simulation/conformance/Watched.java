@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// A Job of a row, and the questions that rows ask about it.
+/// A Job under test, with methods to inspect it and wait for changes.
 final class Watched {
 
   static final Duration PATIENCE = Duration.ofSeconds(100);
@@ -29,7 +29,6 @@ final class Watched {
     this.name = name;
   }
 
-  /// Creates the Job.
   static Watched create(JobWorld world, Job job) {
     assertEquals(JobWorld.Answer.DONE, world.create(job));
     return new Watched(world, job.getMetadata().getName());
@@ -104,7 +103,7 @@ final class Watched {
     world.until(name + " has Pods: " + count, PATIENCE, () -> pods().size() >= count);
   }
 
-  /// Waits until the Pod's step runs.
+  /// Waits until the Pod's init container is running.
   Pod untilRuns(int number) {
     world.until(
         "step of Pod %d of %s runs".formatted(number, name),

@@ -1,6 +1,6 @@
-/// What the operator assumes of Kubernetes, as rows that run against the simulated cluster here and
-/// against the real API server and Job controller in the sandbox's tests. Where the two differ, the
-/// simulation is wrong.
+/// The operator's assumptions about Kubernetes, as test cases. They run against the simulated
+/// cluster here, and against the real API server and Job controller in the system tests. Where the
+/// two differ, the simulation is wrong.
 @NullMarked
 package io.nodewright.simulation.conformance;
 

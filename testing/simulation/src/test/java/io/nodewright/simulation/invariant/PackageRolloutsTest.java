@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Which Jobs belong to one rollout. In each test, `n0` has started 1.0.0 with order 0.
+/// Tests how Jobs are assigned to rollouts. In each test, `n0` has started 1.0.0 with order 0.
 class PackageRolloutsTest {
 
   private final PackageRollouts rollouts = new PackageRollouts();

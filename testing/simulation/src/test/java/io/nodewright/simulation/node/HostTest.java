@@ -15,7 +15,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What steps leave on a host, and when it takes effect. Each test starts with 1.0.0 installed.
+/// Tests the files that steps leave on a host, and when they take effect. Each test starts with
+/// 1.0.0 installed.
 class HostTest {
 
   private static final Installation AIDE = new Installation("alpha", "aide");

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// Machines that lose power, and Pods that do not get what they need.
+/// Tests the simulated machine and kubelet under power loss, Pod failures and missing resources.
 class MachineTest {
 
   private static final Duration LONG = Duration.ofMinutes(3);

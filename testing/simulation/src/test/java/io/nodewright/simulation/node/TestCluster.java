@@ -32,7 +32,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
-/// A cluster of one healthy machine `n`, whose faults tests set.
+/// A cluster with one machine, `n`. Tests inject faults by setting its fields.
 final class TestCluster implements FaultPlan {
 
   static final String UID = "0b9f6a3e-52c1-4d7e-9a10-6c2f8e41d7b5";
@@ -150,7 +150,7 @@ final class TestCluster implements FaultPlan {
         : init.getFirst().getState().getWaiting().getReason();
   }
 
-  /// What is told of the Pod's containers, in their order.
+  /// A short description of each container's status, in order.
   List<String> told(String name) {
     return told(pod(name));
   }
@@ -167,7 +167,7 @@ final class TestCluster implements FaultPlan {
                 .build());
   }
 
-  /// A Pod with one step.
+  /// Creates a Pod with one init container.
   void createPod(String name, String restartPolicy, String... annotation) {
     PodBuilder pod = aPod(name, restartPolicy, List.of("work"), List.of());
     if (annotation.length == 2) {
@@ -176,7 +176,7 @@ final class TestCluster implements FaultPlan {
     client().create(Kind.POD, pod.build());
   }
 
-  /// A Pod as the stage of a package has it.
+  /// Creates a Pod like that of a package stage.
   void createStage(String name, String stage, String... configKeys) {
     PodBuilder pod =
         aPod(
@@ -205,7 +205,7 @@ final class TestCluster implements FaultPlan {
     Instant end = queue.now().plus(PATIENCE);
     while (!holds.getAsBoolean()) {
       if (queue.now().isAfter(end) || !queue.step()) {
-        throw new AssertionError("it does not come to pass; at " + queue.now());
+        throw new AssertionError("condition not met by " + queue.now());
       }
     }
   }

@@ -24,7 +24,7 @@ class SeededRandomTest {
 
   @Test
   void answersAreEqualOnEveryMachineAndForEver() {
-    // A changed number here changes what every seed ever noted means.
+    // If this value changes, every recorded seed produces a different scenario.
     assertEquals(8105545125029418237L, new SeededRandom(1).bits("topic", "key", 2));
   }
 

@@ -6,7 +6,7 @@ import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.Maintenance;
 import io.nodewright.simulation.scenario.UserAction;
 
-/// The [NamedScenario]s in which a second change meets what the first one left.
+/// The [NamedScenario]s in which a second change arrives before the first has been fully handled.
 final class ChangeScenarios {
 
   private static final UserAction CLOSE = new UserAction.CloseWindows(true);
@@ -102,7 +102,7 @@ final class ChangeScenarios {
         .at(20, OPEN);
   }
 
-  /// The nodes register with the taint, so they have no annotation that a reset leaves.
+  /// The nodes register with the taint, so they have no auto-taint annotation to survive the reset.
   static ScenarioBuilder resetOfServingNodes() {
     return nodes(0)
         .interrupt("reboot")
@@ -121,7 +121,8 @@ final class ChangeScenarios {
         .interrupt("service")
         .aide(draft -> draft.uninstall(false, false))
         .policy(0)
-        // Pods that are bound just before the first cordon would look as if they were re-created.
+        // Pause at first: Pods bound just before the first cordon would look as if they had been
+        // re-created.
         .at(0, new UserAction.Pause("alpha", true))
         .at(5, new UserAction.Pause("alpha", false))
         .from(0, new Fault.NodesFail("alpha", "1.1.0", 1))
@@ -132,7 +133,7 @@ final class ChangeScenarios {
         .at(260, CLOSE);
   }
 
-  /// The conflicts widen the moment in which only the spec shows the edit.
+  /// The conflicts prolong the period in which the spec has the edit but the ConfigMap does not.
   static ScenarioBuilder barrierAndSuccessorEditedTogether() {
     return nodes(2)
         .thenBeta("all")

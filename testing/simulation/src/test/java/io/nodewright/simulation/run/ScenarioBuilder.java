@@ -100,7 +100,7 @@ final class ScenarioBuilder {
     return this;
   }
 
-  /// Ends the faults later than after two minutes. Call it before adding any.
+  /// Sets when the faults end, by default after two minutes. Call it before adding any fault.
   ScenarioBuilder calmAt(int second) {
     calm = second;
     return this;

@@ -12,14 +12,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// In which order seeds run.
 class SeedQueueTest {
 
   private static final long FROM = 100;
   private static final long COUNT = 1_500;
 
   @Test
-  @DisplayName("each seed has one turn")
+  @DisplayName("each seed is handed out exactly once")
   void each() {
     assertEquals(
         LongStream.range(FROM, FROM + COUNT).boxed().toList(),
@@ -27,7 +26,7 @@ class SeedQueueTest {
   }
 
   @Test
-  @DisplayName("the largest scenarios go first")
+  @DisplayName("the largest scenarios are handed out first")
   void largestFirst() {
     List<Size> sizes = handedOut().stream().map(Mix.ALL::size).toList();
     assertEquals(sizes.stream().sorted(Comparator.reverseOrder()).toList(), sizes);

@@ -19,36 +19,36 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Runs of seeds: a fixed range, and what makes them worth running.
+/// Runs fixed ranges of seeds, and tests determinism, coverage reporting and shrinking.
 class SeedsTest {
 
-  /// The slice of every build: seeds `FIRST` to `FIRST + SLICE - 1`.
+  /// Every build runs `SLICE` seeds, starting with this one.
   private static final long FIRST = 0;
 
   private static final int SLICE = 110;
 
-  /// Of the richest kind, which costs three times as much.
+  /// The number of seeds of [Mix#BOTH], which cost three times as much.
   private static final int RICH = 15;
 
-  /// Has many disturbances, and fails without [Safeguard#ENTRY_BEFORE_JOB].
+  /// A seed that has many disturbances, and fails without [Safeguard#ENTRY_BEFORE_JOB].
   private static final long STORMY = 4;
 
   private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
   @Test
-  @DisplayName("never in a first slice of seeds")
+  @DisplayName("the first seeds violate no invariant")
   void firstSlice() {
     assertEquals(List.of(), failing(Mix.ALL, FIRST, SLICE));
   }
 
   @Test
-  @DisplayName("nor in some with interrupts, policies, orders and gates in each")
+  @DisplayName("seeds with interrupts, policies, priorities and taints violate no invariant")
   void richSlice() {
     assertEquals(List.of(), failing(Mix.BOTH, FIRST, RICH));
   }
 
   @Test
-  @DisplayName("nor under tight budgets and foreign taints")
+  @DisplayName("seeds with tight budgets and foreign taints violate no invariant")
   void budgetSlice() {
     assertEquals(List.of(), failing(Mix.BUDGETS, FIRST, 15));
   }
@@ -75,13 +75,13 @@ class SeedsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("5,000 seeds hold every invariant")
+  @DisplayName("5,000 seeds violate no invariant")
   void manySeeds() {
     assertEquals(List.of(), failing(Mix.ALL, 100_000, 5_000));
   }
 
   @Test
-  @DisplayName("a long run that never met a fault, or never checked an invariant, has a gap")
+  @DisplayName("the report lists the faults and invariants that were never exercised")
   void reportTellsZeros() {
     Run.Outcome outcome = run(ScenarioGenerator.of(FIRST), Safeguards.ALL);
     Report report = new Report();
@@ -97,7 +97,7 @@ class SeedsTest {
   }
 
   @Test
-  @DisplayName("a seed gives the same run twice, and another seed another one")
+  @DisplayName("the same seed gives the same run, and another seed a different one")
   void deterministic() {
     long first = fingerprint(7);
 
@@ -106,7 +106,7 @@ class SeedsTest {
   }
 
   @Test
-  @DisplayName("a shrunk scenario still fails, by the same invariant, and can be replayed")
+  @DisplayName("a shrunk scenario still violates the same invariant when replayed")
   void shrunkScenarioReplays() {
     Safeguards weak = Safeguards.without(Safeguard.ENTRY_BEFORE_JOB);
     Scenario whole = ScenarioGenerator.of(STORMY, Size.MEDIUM);

@@ -1,4 +1,5 @@
-/// Runs of seeds as tests: a fixed range, determinism, shrinking, and mutants that must be caught.
+/// Tests that run scenarios: fixed ranges of seeds, determinism, shrinking, and mutants that must
+/// be caught.
 @NullMarked
 package io.nodewright.simulation.run;
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// What the server does beyond what the conformance suite asks of it.
+/// Tests the API server behaviour that the conformance suite does not cover.
 class ApiServerTest {
 
   private final EventQueue queue = new EventQueue(Instant.parse("2026-01-01T00:00:00Z"));

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// What lies between the API server and those who use it.
 class WatchStreamTest implements FaultPlan {
 
   private static final Duration LAG = Duration.ofMillis(10);
@@ -153,7 +152,7 @@ class WatchStreamTest implements FaultPlan {
 
   private void all() {
     while (queue.step()) {
-      // on
+      // run until the queue is empty
     }
   }
 }

@@ -81,7 +81,7 @@ class EventQueueTest {
 
   private void all() {
     while (queue.step()) {
-      // on
+      // run until the queue is empty
     }
   }
 }
