@@ -19,7 +19,7 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- A registry to push to, and a reader of archives. -->
+    <!-- Test fixtures, such as a local registry. -->
     <dependency>
       <groupId>io.nodewright</groupId>
       <artifactId>nodewright-sandbox</artifactId>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Fails, or takes long: what the config file `kind` says.
+# Fails or hangs, depending on the config file `kind`.
 set -euo pipefail
 
 case "$(cat -- "${SKYHOOK_DIR:?}/configmaps/kind")" in

@@ -21,24 +21,22 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 
-/// One run of the agent, from its arguments to its exit code.
+/// One invocation of the agent, from its command line to its exit code.
 ///
-/// @param stop whether the agent was asked to stop
+/// @param stop raised on SIGTERM or SIGINT
 public record Agent(Container container, InstantSource clock, StopSignal stop) {
 
-  /// Done, or nothing to do.
+  /// Exit code for success, or when there was nothing to do.
   public static final int DONE = 0;
 
-  /// Something failed; one ERROR line said what.
+  /// Exit code for a failure. One ERROR line on stderr gives the cause.
   public static final int FAILED = 1;
 
-  /// Wrong arguments.
+  /// Exit code for invalid arguments.
   public static final int MISUSED = 2;
 
-  /// Runs. `stdout` gets the banner, step headers and what steps write there; all else goes to
-  /// `stderr`.
-  ///
-  /// @param environment the process's own
+  /// Runs the agent and returns its exit code. `stdout` receives the banner, the step headers and
+  /// the steps' standard output; everything else goes to `stderr`.
   public int run(
       List<String> arguments,
       Map<String, String> environment,
@@ -79,7 +77,6 @@ public record Agent(Container container, InstantSource clock, StopSignal stop) {
     }
   }
 
-  /// Where a run's output goes.
   record Streams(OutputStream stdout, OutputStream stderr) {}
 
   private void run(

@@ -16,19 +16,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// The program: `agent MODE [ROOT] COPY [DATA]`.
+/// Entry point of the agent. See [Invocation#USAGE] for the command line.
 public final class AgentMain {
 
   private AgentMain() {}
 
-  /// Runs the agent and ends the process with its exit code.
   public static void main(String[] arguments) {
     StopSignal stop = new StopSignal();
     CompletableFuture<Integer> exitCode = new CompletableFuture<>();
     OutputStream err = new FileOutputStream(FileDescriptor.err);
     Messages stderr = new Messages(err, InstantSource.system(), Container.real().terminationLog());
-    // SIGTERM and SIGINT start Java's shutdown, which waits for this thread; it in turn waits for
-    // the running step.
+    // On SIGTERM or SIGINT, this shutdown hook keeps the JVM alive until the current step ends.
     Thread onShutdown =
         Thread.ofPlatform()
             .name("stop-signal")
@@ -51,8 +49,8 @@ public final class AgentMain {
     System.exit(exitCode.join());
   }
 
-  /// The process's environment as it was given. Java's own view decodes it by the locale, and a
-  /// container's locale may be anything; Kubernetes writes UTF-8.
+  /// Reads the process environment as UTF-8, which is what Kubernetes writes. `System.getenv`
+  /// decodes it using the container's locale, which may be anything.
   private static Map<String, String> environment() {
     byte[] bytes;
     try {

@@ -2,8 +2,8 @@ package io.nodewright.agent;
 
 import org.jspecify.annotations.Nullable;
 
-/// The version of this build: from the jar's manifest, else the commit id the build was told, else
-/// `unknown`.
+/// The version of this build: from the jar manifest, else the `nodewright.commit` system property,
+/// else `unknown`.
 final class AgentVersion {
 
   private AgentVersion() {}

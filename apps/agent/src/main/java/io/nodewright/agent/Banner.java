@@ -5,9 +5,9 @@ import io.nodewright.agent.settings.AgentSettings;
 import io.nodewright.agent.settings.ResourceId;
 import java.util.List;
 
-/// The twenty lines on stdout before anything is touched; other programs read them. The last three
-/// paths come from the resource id, so they are wrong for a package whose name differs from its
-/// key; kept as it is.
+/// The settings summary that is printed to stdout before the host is changed. Other programs parse
+/// it, so its format is fixed. The last three paths are derived from the resource ID, so they are
+/// wrong if the package's name differs from its key in the NodeWright.
 final class Banner {
 
   private static final String DASHES = "-".repeat(20);

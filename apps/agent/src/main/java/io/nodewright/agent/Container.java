@@ -2,15 +2,15 @@ package io.nodewright.agent;
 
 import java.nio.file.Path;
 
-/// Files of the container the agent runs in. Fixed in reality; tests give their own.
+/// Paths in the agent's container. They are fixed in production; tests substitute their own.
 ///
-/// @param hostMount where the host's `/` is mounted when no argument says so
-/// @param resolvConf copied to the host when `COPY_RESOLV` says so
-/// @param nodeFiles laid over a COPY that the agent fills
-/// @param terminationLog gets the cause of a failure
+/// @param hostMount where the host's `/` is mounted, unless the command line overrides it
+/// @param resolvConf copied to the host when `COPY_RESOLV` is true
+/// @param nodeFiles extra files to add when the agent populates the package directory
+/// @param terminationLog receives the cause of a failure
 public record Container(String hostMount, Path resolvConf, Path nodeFiles, Path terminationLog) {
 
-  /// Where they are in the agent's image.
+  /// The paths used in production.
   public static Container real() {
     return new Container(
         "/root",

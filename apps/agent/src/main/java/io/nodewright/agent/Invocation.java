@@ -4,35 +4,32 @@ import io.nodewright.agent.config.Mode;
 import java.util.List;
 import java.util.Optional;
 
-/// What the command line asks for.
+/// The parsed command line.
 public sealed interface Invocation {
 
-  /// Print the version.
   record Version() implements Invocation {}
 
-  /// Look a package over.
+  /// Validate a package without running it.
   ///
-  /// @param path its config.json, or the directory that holds it
+  /// @param path its config.json, or the directory that contains it
   /// @param strict whether warnings count as errors
-  /// @param json whether a program reads the answer
+  /// @param json whether to print the findings as JSON
   record Validate(String path, boolean strict, boolean json) implements Invocation {}
 
-  /// A mode of a newer operator: not an error.
+  /// An unrecognized mode. Not an error, because it may come from a newer operator.
   record UnknownMode(String word) implements Invocation {}
 
-  /// Wrong arguments.
   record Misuse(String reason) implements Invocation {}
 
-  /// One run.
+  /// Run one mode of a package.
   ///
-  /// @param root ROOT, absolute, as given
-  /// @param copy COPY, absolute, as given
-  /// @param data DATA of an interrupt, else empty
-  /// @param shortForm whether ROOT was left out
+  /// @param root the ROOT argument: the absolute path where the host's `/` is mounted
+  /// @param copy the COPY argument: the absolute host path of the package directory
+  /// @param data the DATA argument: the encoded interrupt, or empty for other modes
+  /// @param shortForm whether ROOT was omitted
   record Run(Mode mode, String root, String copy, String data, boolean shortForm)
       implements Invocation {}
 
-  /// The forms, for a usage error.
   String USAGE =
       """
       usage: agent MODE [ROOT] COPY [DATA]
@@ -41,9 +38,9 @@ public sealed interface Invocation {
         agent --version
         agent validate PATH [--strict] [--json]""";
 
-  /// Reads the arguments. The count is looked at first, then the mode, then the paths.
+  /// Parses the arguments. Validates their count first, then the mode, then the paths.
   ///
-  /// @param hostMount ROOT when it is left out
+  /// @param hostMount the default for the ROOT argument
   static Invocation parse(List<String> arguments, String hostMount) {
     if (!arguments.isEmpty() && arguments.getFirst().equals("--version")) {
       return arguments.size() == 1 ? new Version() : new Misuse("--version takes no arguments");

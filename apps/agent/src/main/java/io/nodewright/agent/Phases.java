@@ -33,8 +33,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// What a run does once its arguments and settings are good: prepare the host, read the manifest,
-/// hand over to the steps.
+/// Carries out a run once its arguments and settings are validated: prepares the host, then
+/// performs the interrupt, or reads config.json and runs the steps.
 record Phases(
     Agent agent,
     Invocation.Run run,
@@ -81,7 +81,7 @@ record Phases(
       if (!run.shortForm()) {
         throw e;
       }
-      // Most likely the long form with DATA forgotten.
+      // The caller probably meant `interrupt ROOT COPY DATA` and forgot DATA.
       throw AgentFailure.of(e.text() + " (three arguments mean COPY and DATA)");
     }
   }
@@ -107,7 +107,7 @@ record Phases(
     return result.config();
   }
 
-  /// Real packages differ from their resource, so this is no error.
+  /// Not an error, because existing packages often differ from their entry in the NodeWright.
   private void tellDifferences(PackageConfig config) {
     ResourceId id = settings.resourceId();
     if (!config.name().equals(id.packageKey()) || !config.version().equals(id.version())) {
@@ -159,7 +159,8 @@ record Phases(
         streams.stderr());
   }
 
-  /// One package of one NodeWright runs once at a time on a host, in whatever generation.
+  /// The owner ID omits the generation, so a run cleans up after earlier generations. That is safe
+  /// because a package of a NodeWright never runs twice at once on a host.
   private DraftFiles drafts() {
     String owner = settings.rootDir() + " " + settings.resourceId().packageKey();
     return new DraftFiles(Integer.toHexString(owner.hashCode()));

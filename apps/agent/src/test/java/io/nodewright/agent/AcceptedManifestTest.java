@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// config.json: what is accepted, with which warnings (06 §7, §14 B23, B24, B44, B45).
+/// Valid config.json files and the warnings they produce.
 class AcceptedManifestTest {
   @TempDir Path directory;
   private TestHost host;
@@ -46,7 +46,7 @@ class AcceptedManifestTest {
             "check mode without work mode",
             anApplyPackage().steps("post-interrupt-check", aCheck()),
             ""));
-    rows.add(top("root_dir of tools", anApplyPackage().with("root_dir", "\"/\""), ""));
+    rows.add(top("root_dir is ignored", anApplyPackage().with("root_dir", "\"/\""), ""));
     rows.add(step("0.0 is an integer", aStep("a.sh").codes("0.0"), ""));
     rows.add(step("codes out of range", aStep("a.sh").codes("0, 256, -1"), "can never match"));
     rows.add(
@@ -61,7 +61,7 @@ class AcceptedManifestTest {
             "/modes/apply/0/return_codes: unknown field, ignored"));
     rows.add(
         arguments(
-            "a doubled key, the last one counts",
+            "a duplicate key: the last value is used",
             anApplyPackage().json().replaceFirst("\\{", "{\"package_name\": 5, "),
             "/package_name: duplicate key"));
     rows.add(
@@ -87,17 +87,17 @@ class AcceptedManifestTest {
     assertTrue(ran.output().endsWith("ran\n"), ran.output());
     boolean warned = ran.warnings().stream().anyMatch(line -> line.contains(warning));
     assertTrue(warned, ran.stderr());
-    // Prefix mode itself warns once.
+    // Prefix mode always logs one warning.
     assertEquals(warning.isEmpty(), ran.warnings().size() == 1, ran.stderr());
   }
 
   static Stream<Arguments> checkNames() {
     return Stream.of(
-        arguments("rule 5: one extension", "b.sh", "b_check.sh"),
-        arguments("rule 5: no extension", "a", "a_check"),
-        arguments("rule 5: two extensions", "a.tar.gz", "a.tar_check.gz"),
-        arguments("rule 5: a dot at the end", "a.", "a_check"),
-        arguments("rule 5: a dot in a directory", "d.v1/a", "d.v1/a_check"));
+        arguments("one extension", "b.sh", "b_check.sh"),
+        arguments("no extension", "a", "a_check"),
+        arguments("two extensions", "a.tar.gz", "a.tar_check.gz"),
+        arguments("a trailing dot", "a.", "a_check"),
+        arguments("a dot in a directory name", "d.v1/a", "d.v1/a_check"));
   }
 
   @ParameterizedTest(name = "{0}")

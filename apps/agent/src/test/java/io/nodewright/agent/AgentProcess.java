@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
-/// The agent as the real program, in a JVM of its own.
+/// Runs the agent in a separate JVM.
 final class AgentProcess implements AutoCloseable {
 
   private static final long PATIENCE_S = 30;
@@ -29,7 +29,7 @@ final class AgentProcess implements AutoCloseable {
     this.stderr = new Collected(process.errorReader());
   }
 
-  /// @param before words in front of the command, e.g. a program that changes its limits
+  /// @param before a command prefix, such as a program that sets resource limits
   static AgentProcess start(
       List<String> before, List<String> options, Map<String, String> env, String... arguments)
       throws IOException {
@@ -56,29 +56,28 @@ final class AgentProcess implements AutoCloseable {
     return start(List.of(), List.of(), host.env, arguments);
   }
 
-  /// SIGKILL for the agent and all that it started, as when a container's runtime or the kernel of
-  /// a host that goes down ends them.
+  /// Sends SIGKILL to the agent and its descendants, as a container runtime or host shutdown would.
   void kill() throws IOException, InterruptedException {
-    // Stopped first, so that it cannot start a child that is then overlooked.
+    // Suspend the agent first, so that it cannot start a child that we would miss.
     new ProcessBuilder("bash", "-c", "kill -STOP " + process.pid()).start().waitFor();
     List<ProcessHandle> children = process.descendants().toList();
     process.toHandle().destroyForcibly();
     children.forEach(ProcessHandle::destroyForcibly);
   }
 
-  /// SIGTERM.
+  /// Sends SIGTERM.
   void stop() {
     process.toHandle().destroy(); // unlike Process.destroy, leaves the streams open
   }
 
-  /// The most memory it has had resident so far.
+  /// The peak resident set size so far.
   long mostResidentMib() throws IOException {
     for (String line : Files.readAllLines(Path.of("/proc/" + process.pid() + "/status"))) {
       if (line.startsWith("VmHWM:")) {
         return Long.parseLong(line.replaceAll("\\D", "")) / 1024;
       }
     }
-    throw new IOException("the kernel does not tell");
+    throw new IOException("no VmHWM in /proc/PID/status");
   }
 
   void awaitStdout(String line) {
@@ -91,7 +90,7 @@ final class AgentProcess implements AutoCloseable {
 
   Ran end() throws InterruptedException {
     if (!process.waitFor(PATIENCE_S, TimeUnit.SECONDS)) {
-      throw new AssertionError("the agent does not end: " + stderr.text());
+      throw new AssertionError("the agent did not exit: " + stderr.text());
     }
     return new Ran(process.exitValue(), stdout.whole(), stderr.whole());
   }
@@ -101,14 +100,14 @@ final class AgentProcess implements AutoCloseable {
     process.destroyForcibly();
   }
 
-  /// One stream, read by a thread of its own; who waits for a line is woken by it.
+  /// Reads a stream on its own thread, and lets callers wait for a line.
   private static final class Collected {
 
     private final List<String> lines = new ArrayList<>();
     private final CompletableFuture<Void> ended;
 
     Collected(BufferedReader reader) {
-      // A thread each: the common pool may have but one.
+      // Use a dedicated thread, because the common pool may have only one.
       ended = CompletableFuture.runAsync(() -> read(reader), task -> new Thread(task).start());
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Banner and step header, byte for byte (06 §4).
+/// The exact format of the banner and the step headers.
 class BannerTest {
 
   @TempDir Path directory;

@@ -16,15 +16,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The first program of a process of its own is refused in the changed root, where no class of the
-/// agent can be loaded any more. Other tests run in a JVM that has loaded them all.
+/// Tests an exec failure inside the chroot, where the JVM cannot load classes. Needs a fresh JVM,
+/// because the shared test JVM has already loaded them all.
 class ChangedRootRefusalTest {
 
   @Test
-  @DisplayName("the first step of a run is no program: the agent still says why")
+  @DisplayName("the agent explains why the first step of a run cannot be executed")
   void firstStepIsNoProgram(@TempDir Path directory) throws IOException, InterruptedException {
     Assumptions.assumeTrue(
-        Capabilities.mayChangeRoot(), "needs the right to change root: run the tests as root");
+        Capabilities.mayChangeRoot(), "needs CAP_SYS_CHROOT: run the tests as root");
     TestHost host = new TestHost(directory).changingRoot().script("a_check.sh", "true");
     Files.writeString(host.step("a"), "no program");
     host.config(aPackage().steps("apply", aStep("a")).steps("apply-check", aCheck()));

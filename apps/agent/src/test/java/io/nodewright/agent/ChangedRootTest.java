@@ -25,8 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Steps on a host whose root is really changed into (06 §6.1). The host is a directory with bash
-/// and a few programs.
+/// Steps that run in a real chroot. The host is a directory with bash and a few other programs.
 class ChangedRootTest {
 
   @TempDir Path directory;
@@ -35,12 +34,12 @@ class ChangedRootTest {
   @BeforeEach
   void aHost() throws IOException, InterruptedException {
     Assumptions.assumeTrue(
-        Capabilities.mayChangeRoot(), "needs the right to change root: run the tests as root");
+        Capabilities.mayChangeRoot(), "needs CAP_SYS_CHROOT: run the tests as root");
     host = changingRoot(new TestHost(directory));
     host.script("a.sh", "echo ran").script("a_check.sh", "true").config(anApplyPackage());
   }
 
-  /// Gives the host what it needs to be changed into.
+  /// Installs the programs that the host needs for a chroot.
   TestHost changingRoot(TestHost bare) throws IOException, InterruptedException {
     return bare.changingRoot();
   }
@@ -87,7 +86,7 @@ class ChangedRootTest {
   }
 
   @Test
-  @DisplayName("many starts from several threads never change the agent's own root")
+  @DisplayName("concurrent runs never change the agent's own root")
   void agentKeepsItsRoot() throws IOException {
     Path proof = Files.writeString(directory.resolve("proof"), "here");
     host.set("OVERLAY_ALWAYS_RUN_STEP", "true").set("SKYHOOK_AGENT_WRITE_LOGS", "false");
@@ -100,17 +99,17 @@ class ChangedRootTest {
   }
 
   @Test
-  @DisplayName("stdin is empty though the host has no /dev/null, and no descriptor is inherited")
+  @DisplayName("stdin is empty even though the host has no /dev/null")
   void descriptors() throws IOException {
     assertEquals("end\n", printed(aStep("a.sh"), "cat && echo end"));
   }
 
   static Stream<Arguments> results() {
     return Stream.of(
-        arguments("code 3 of 0, 3", "0, 3", "exit 3", 0, ""),
-        arguments("code 77 of 0, 1", "0, 1", "exit 77", 1, "exit_code=\"77\""),
-        arguments("SIGTERM though 143 is listed", "143", "kill -TERM $$", 1, "\"SIGTERM\""),
-        arguments("exit 143 when listed", "143", "exit 143", 0, ""));
+        arguments("exit code 3 succeeds when 0 and 3 are accepted", "0, 3", "exit 3", 0, ""),
+        arguments("exit code 77 fails when 0 and 1 are accepted", "0, 1", "exit 77", 1, "exit_code=\"77\""),
+        arguments("SIGTERM fails even when 143 is accepted", "143", "kill -TERM $$", 1, "\"SIGTERM\""),
+        arguments("exit code 143 succeeds when it is accepted", "143", "exit 143", 0, ""));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -129,16 +128,16 @@ class ChangedRootTest {
   static Stream<Arguments> notExecutable() {
     return Stream.of(
         arguments(
-            "neither script nor program",
+            "neither a script nor a binary",
             "echo no interpreter line\n",
             "cannot execute \"a.sh\": no \"#!\" line and not a program for this machine"),
         arguments(
-            "Windows line ends",
+            "Windows line endings",
             "#!/bin/bash\r\necho x\r\n",
             "cannot execute \"a.sh\": interpreter \"/bin/bash\\r\" not found on the host"
                 + " (file has Windows line ends)"),
         arguments(
-            "interpreter absent on the host, though in the container",
+            "the interpreter exists in the container but not on the host",
             "#!/usr/bin/setpriv\n",
             "cannot execute \"a.sh\": interpreter \"/usr/bin/setpriv\" not found on the host"));
   }
@@ -168,7 +167,7 @@ class ChangedRootTest {
   }
 
   @Test
-  @DisplayName("a command that the container has, but not the host")
+  @DisplayName("a command that exists only in the container is not found")
   void commandNotOnTheHost() {
     Ran ran = host.interrupt("{\"type\":\"service_restart\"}");
 
@@ -186,7 +185,7 @@ class ChangedRootTest {
   }
 
   @Test
-  @DisplayName("ROOT / is not changed into and needs no right")
+  @DisplayName("the agent does not chroot when ROOT is /")
   void rootIsSlash() throws IOException {
     String base = host.root.toString();
     host.set("SKYHOOK_ROOT_DIR", base + "/state").set("SKYHOOK_LOG_DIR", base + "/logs");

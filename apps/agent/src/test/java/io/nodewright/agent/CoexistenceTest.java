@@ -15,8 +15,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// One host, worked on by this agent and by those of the 6.x and 7.x lines in turn (06 §8.3, §9,
-/// §11). What the others leave and look for is written here by name, as their contract has it.
+/// This agent and upstream's 6.x and 7.x agents take turns on one host. Upstream's file names and
+/// formats are hard-coded here.
 class CoexistenceTest {
 
   private static final String LEGACY = TestHost.FLAGS + "apply.sh_W11fWzBd";
@@ -41,7 +41,7 @@ class CoexistenceTest {
   }
 
   @Test
-  @DisplayName("a host that 6.x worked on: nothing is done twice, the version is known")
+  @DisplayName("after the 6.x agent, nothing is repeated and the previous version is known")
   void afterSix() throws IOException {
     host.write(LEGACY, "2026-01-01 00:00:00.123456");
     host.write(
@@ -60,7 +60,7 @@ class CoexistenceTest {
   }
 
   @Test
-  @DisplayName("a host that 7.x worked on: nothing is done twice")
+  @DisplayName("after the 7.x agent, nothing is repeated")
   void afterSeven() throws IOException {
     host.write(
         TestHost.FLAGS
@@ -74,7 +74,7 @@ class CoexistenceTest {
   }
 
   @Test
-  @DisplayName("what this agent leaves is what 6.x and 7.x look for, and so is the way back")
+  @DisplayName("this agent writes the files that 6.x and 7.x expect, and reads them back after 6.x")
   void backAgain() throws IOException {
     assertEquals(0, host.run("apply").exit());
     assertEquals(0, host.run("apply-check").exit());
@@ -101,7 +101,7 @@ class CoexistenceTest {
         host.read(LEDGER).startsWith("{\n  \"current-version\": \"1.1.6\",\n  \"history\": ["));
     assertTrue(host.read(LEDGER).contains(entry));
 
-    // 6.x would write its own form of the ledger; then it is this agent's turn again.
+    // Reformat the history file as the 6.x agent would, then run this agent again.
     host.write(LEDGER, host.read(LEDGER).replaceAll("\\s+", " "));
     assertEquals("", host.run("apply").output());
     assertEquals(0, host.run("apply-check").exit());

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The command forms (06 §2) and their refusals (06 §14 B1 to B8).
+/// Valid and invalid command lines.
 class CommandLineTest {
 
   static Stream<Arguments> refusedArguments() {
@@ -24,7 +24,7 @@ class CommandLineTest {
         arguments("one argument", List.of("apply"), "arguments are needed, not 1"),
         arguments("five arguments", List.of("apply", "/a", "/b", "", ""), "are needed, not 5"),
         arguments("--version x", List.of("--version", "x"), "--version takes no arguments"),
-        arguments("an unknown word alone", List.of("overhaul"), "are needed, not 1"),
+        arguments("an unknown mode without other arguments", List.of("overhaul"), "are needed, not 1"),
         arguments(
             "relative ROOT",
             List.of("apply", "host", "/pkg"),
@@ -34,11 +34,11 @@ class CommandLineTest {
             List.of("apply", "/host", "pkg"),
             "COPY \"pkg\" is not an absolute path"),
         arguments(
-            "relative ROOT of a check",
+            "relative ROOT in a check mode",
             List.of("config-check", "host", "/pkg"),
             "ROOT \"host\" is not an absolute path"),
         arguments(
-            "relative COPY of the short form",
+            "relative COPY in the short form",
             List.of("apply", "pkg"),
             "COPY \"pkg\" is not an absolute path"),
         arguments(
@@ -46,7 +46,7 @@ class CommandLineTest {
             List.of("interrupt", "/host", "/pkg", ""),
             "interrupt needs DATA"),
         arguments(
-            "DATA for another mode",
+            "DATA in a mode other than interrupt",
             List.of("apply", "/host", "/pkg", "x"),
             "mode \"apply\" takes no DATA"));
   }
@@ -104,10 +104,10 @@ class CommandLineTest {
   static Stream<Arguments> unknownModes() {
     return Stream.of(
         arguments("an unknown mode", List.of("prepare", "/host", "/pkg")),
-        arguments("an unknown mode wins over bad paths", List.of("prepare", "host", "pkg")),
-        arguments("a misspelt mode", List.of("aply", "/host", "/pkg")),
-        arguments("a mode in capitals", List.of("Apply", "/host", "/pkg")),
-        arguments("a stage that is no mode", List.of("uninstall-interrupt", "/pkg", "e30=")));
+        arguments("an unknown mode takes precedence over invalid paths", List.of("prepare", "host", "pkg")),
+        arguments("a misspelled mode", List.of("aply", "/host", "/pkg")),
+        arguments("a capitalized mode", List.of("Apply", "/host", "/pkg")),
+        arguments("a stage that is not a mode", List.of("uninstall-interrupt", "/pkg", "e30=")));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -133,7 +133,7 @@ class CommandLineTest {
   }
 
   @Test
-  @DisplayName("an interrupt without DATA is read as the short form and hinted at")
+  @DisplayName("an interrupt without DATA is parsed as the short form, and the error says so")
   void forgottenData(@TempDir Path directory) throws IOException {
     TestHost host = new TestHost(directory);
 

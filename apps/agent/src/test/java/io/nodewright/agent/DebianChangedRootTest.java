@@ -3,7 +3,7 @@ package io.nodewright.agent;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
-/// Steps and interrupts on a host of Debian packages whose root is really changed into.
+/// Runs the chroot tests on a Debian root file system.
 @Tag("host")
 class DebianChangedRootTest extends ChangedRootTest {
 

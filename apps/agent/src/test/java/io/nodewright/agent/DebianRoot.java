@@ -8,16 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
-/// A host made of Debian's own packages: its links (`/bin`), its libraries, its bash, as a node has
-/// them. `tools/debian-root` makes it once.
+/// A root file system built from Debian packages, with the symlinks (`/bin`), libraries and bash of
+/// a real node. `tools/debian-root` builds it once.
 final class DebianRoot {
 
   private DebianRoot() {}
 
-  /// The host gets those files and root is really changed on it.
+  /// Copies the Debian files into the host and enables chroot mode.
   static TestHost fill(TestHost bare) throws IOException, InterruptedException {
     bare.env.remove("NODEWRIGHT_AGENT_ROOT_MODE");
-    // Hard links: nothing that runs there writes into a file that it did not make.
+    // Hard links are safe, because the tests never modify these files in place.
     run("cp", "-al", made() + "/.", bare.root.toString());
     return bare;
   }

@@ -3,7 +3,7 @@ package io.nodewright.agent;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
-/// The sample packages on a host of Debian packages whose root is really changed into.
+/// Runs the sample packages chrooted into a Debian root file system.
 @Tag("host")
 class DebianSamplesTest extends SamplesTest {
 

@@ -112,7 +112,7 @@ class EarlierAgentsTest {
   @EnumSource
   void anEarlierAgentMayRunBetweenTwoRunsOfThisOne(Writer writer) throws IOException {
     host.use("app", "1.0.0").complete("apply");
-    // This is also a clock that is set back afterwards.
+    // A future timestamp, which also simulates a clock that is later set back.
     now = Instant.now().plusSeconds(3600);
     installed(writer, "app", "2.0.0", "upgrade");
 

@@ -22,11 +22,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Mutated config.json files and interrupt payloads, through the entry that `main` uses, in one
-/// process: never a stack trace, never a hang, always an exit code and a message of the contract
-/// (06 §12, §14).
+/// Runs the agent in-process on mutated config.json files and interrupt payloads. Every run must
+/// end promptly with a valid exit code and message, and without a stack trace.
 ///
-/// An input is made of its number alone; a failure names it.
+/// Each input is generated from its number, which a failure reports.
 class FuzzTest {
 
   private static final Duration NO_HANG = Duration.ofSeconds(20);
@@ -44,7 +43,7 @@ class FuzzTest {
   private final MutatedText mutated = new MutatedText(tokens());
 
   FuzzTest() throws IOException {
-    // A file system in memory, if there is one: every run flushes what it writes.
+    // Use tmpfs if available, because every run calls fsync.
     Path memory = Path.of("/dev/shm");
     directory =
         Files.isWritable(memory)
@@ -132,7 +131,7 @@ class FuzzTest {
       Duration took = Duration.ofNanos(System.nanoTime() - began);
       assertTrue(took.compareTo(NO_HANG) < 0, "input " + number + " took " + took);
     }
-    // The mutations are neither all harmless nor all fatal, so both ways were taken.
+    // Make sure that the inputs exercised both success and failure.
     assertTrue(
         exits[0] > (to - from) / 50 && exits[1] > (to - from) / 5, exits[0] + " " + exits[1]);
   }
@@ -141,7 +140,7 @@ class FuzzTest {
     Random random = new Random(number);
     byte[] text = mutated.of(configs.get(random.nextInt(configs.size())), random);
     Files.write(host.path(TestHost.COPY + "/config.json"), text);
-    // Most runs end before any step: this mode has none, unless a mutation gave it some.
+    // For speed, mostly use post-interrupt, which has no steps unless a mutation added some.
     Ran ran = host.run(random.nextInt(200) == 0 ? "apply" : "post-interrupt");
     assertAnswer(ran);
     if (number % 20 == 0) {
@@ -150,7 +149,7 @@ class FuzzTest {
     return ran.exit();
   }
 
-  /// What a run refuses as a config, `validate` refuses too.
+  /// Asserts that `validate` rejects every config that a run rejects.
   private void agreesWithValidate(Ran run) {
     Ran validated = host.runArguments("validate", host.path(TestHost.COPY).toString());
     assertEquals("", validated.stderr());
@@ -170,7 +169,7 @@ class FuzzTest {
               new MutatedText(List.of("=", "@", "-", "_", " ", "A")).of(data, random),
               StandardCharsets.ISO_8859_1);
     }
-    // An empty PATH: what is still a good payload finds no program to run.
+    // With no programs on PATH, a payload that is still valid cannot run anything.
     String path = host.env.put("PATH", "/none");
     Ran ran = host.runArguments("interrupt", host.root.toString(), TestHost.COPY, data);
     host.set("PATH", String.valueOf(path));
@@ -197,7 +196,7 @@ class FuzzTest {
     }
   }
 
-  /// Every failure names its phase first (06 §12), but for the payload's own (06 §11).
+  /// The prefixes that an error message may start with.
   private static final String CAUSE =
       "(config\\.json|root_dir|marker|history|log|step \"|interrupt \"|interrupt data is"
           + "|interrupt service name|unknown interrupt type)";

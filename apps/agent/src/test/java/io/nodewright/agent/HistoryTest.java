@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Versions on the host (06 §9), and what an uninstall leaves (06 §8.3).
+/// The version history file, and the state that an uninstall leaves behind.
 class HistoryTest {
 
   private static final String LEDGER = TestHost.STATE + "/history/tuning.json";
@@ -55,14 +55,14 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("without history PREVIOUS is unknown and no file is made")
+  @DisplayName("without a history file, the previous version is unknown and no file is created")
   void noHistory() {
     assertEquals("told <unknown> <2.0.0> <unknown 2.0.0>", told("upgrade"));
     assertFalse(host.exists(TestHost.STATE + "/history"));
   }
 
   @Test
-  @DisplayName("history 1.0.0 is told to upgrade and its check, which records the new version")
+  @DisplayName("upgrade and its check receive the previous version; the check records the new one")
   void upgrade() throws IOException {
     host.write(
         LEDGER,
@@ -95,13 +95,13 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("the other modes are told no versions")
+  @DisplayName("other modes receive no versions")
   void untold() {
     assertEquals("told <> <> <>", told("apply"));
   }
 
   @Test
-  @DisplayName("a passed uninstall-check: uninstalled, markers of all modes gone, others stay")
+  @DisplayName("a successful uninstall-check records the uninstall and removes only step markers")
   void uninstalled() throws IOException {
     told("apply");
     told("upgrade");
@@ -122,7 +122,7 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("a failed uninstall-check leaves markers and history")
+  @DisplayName("a failed uninstall-check keeps the markers and the history")
   void uninstallFailed() throws IOException {
     told("apply");
     told("apply-check");
@@ -135,7 +135,7 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("of 100 entries and a new one 100 are left, newest first")
+  @DisplayName("the history keeps the newest 100 entries, newest first")
   void hundredEntries() throws IOException {
     String entries =
         IntStream.range(0, 100)
@@ -158,8 +158,8 @@ class HistoryTest {
         arguments("not JSON", "{\"current-ver"),
         arguments("empty", ""),
         arguments("an array", "[]"),
-        arguments("a version that is no text", "{\"current-version\": 1}"),
-        arguments("an entry without time", "{\"history\": [{\"version\": \"1\"}]}"));
+        arguments("a version that is not a string", "{\"current-version\": 1}"),
+        arguments("an entry without a time", "{\"history\": [{\"version\": \"1\"}]}"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -193,7 +193,7 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("a ledger of 6.x is read, its entries are kept as they are")
+  @DisplayName("a history file from the 6.x agent is read and its entries are preserved")
   void olderLedger() throws IOException {
     String entry = "2024-05-06T07:08:09.123456+00:00";
     host.write(
@@ -209,7 +209,7 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("a directory in the ledger's place")
+  @DisplayName("the run fails if the history file is a directory")
   void ledgerIsDirectory() throws IOException {
     Files.createDirectories(host.path(LEDGER));
 

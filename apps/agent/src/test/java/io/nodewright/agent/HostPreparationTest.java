@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What a run lays down on the host before its steps (06 §10).
+/// The files that a run installs or checks on the host before its steps.
 class HostPreparationTest {
 
   private static final String ROOT_DIR = TestHost.COPY + "/root_dir";
@@ -55,7 +55,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("an absent COPY is filled from the data directory, node files on top")
+  @DisplayName("a missing package directory is populated from the image, then the node files")
   void fillsCopy() throws IOException {
     Path image = host.imageDirectory();
     Files.createDirectories(image.getParent());
@@ -81,7 +81,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("COPY and data directory absent")
+  @DisplayName("the run fails if the package and data directories are both missing")
   void nothingToFillFrom() throws IOException {
     host.runArguments("apply", host.root.toString(), "/copy");
 
@@ -92,7 +92,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("a relative data directory")
+  @DisplayName("a relative data directory is rejected")
   void relativeDataDirectory() throws IOException {
     Ran ran = host.set("SKYHOOK_DATA_DIR", "image").run("apply");
 
@@ -100,7 +100,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("COPY is a file")
+  @DisplayName("the run fails if the package directory is a file")
   void copyIsFile() throws IOException {
     host.write("/copy", "");
 
@@ -110,7 +110,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("ROOT does not exist, then is a file")
+  @DisplayName("the run fails if the host root is missing or is a file")
   void rootIsNoDirectory() throws IOException {
     Path root = directory.resolve("no-root");
 
@@ -136,7 +136,7 @@ class HostPreparationTest {
         arguments(
             "a directory", List.of("dir"), "expected config file \"dir\" is not a regular file"),
         arguments(
-            "all problems in one message",
+            "all problems are reported in one message",
             List.of("/x", "dir", "a"),
             "expected config file \"/x\" leads out of configmaps; expected config file \"dir\" is"
                 + " not a regular file; expected config files missing: a"));
@@ -157,7 +157,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("an expected file that is there, by a link and empty, is fine")
+  @DisplayName("an expected file may be empty and may be a symlink")
   void expectedFileThere() throws IOException {
     host.config(anApplyPackage().expects("key"));
     host.write(CONFIG_MAPS + "..data/key", "");
@@ -166,7 +166,7 @@ class HostPreparationTest {
     assertEquals(0, host.run("apply").exit());
   }
 
-  @ParameterizedTest(name = "{0} checks no expected file")
+  @ParameterizedTest(name = "{0} does not check expected files")
   @ValueSource(strings = {"uninstall", "uninstall-check"})
   void notExpected(String mode) throws IOException {
     host.config(anApplyPackage().expects("key"));
@@ -175,7 +175,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("an absolute link in resolv.conf's place is followed inside ROOT")
+  @DisplayName("an absolute symlink at resolv.conf is resolved inside the host root")
   void resolvConf() throws IOException {
     Files.writeString(host.container.resolvConf(), "nameserver 10.0.0.10\n");
     mode(host.container.resolvConf(), "rw-r-----");
@@ -191,7 +191,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("a resolv.conf of the container that is missing fails its phase")
+  @DisplayName("the run fails if the container has no resolv.conf")
   void noResolvConf() {
     Ran ran = host.set("COPY_RESOLV", "true").run("apply");
 
@@ -210,7 +210,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("node metadata is read through the kubelet's links")
+  @DisplayName("node metadata is readable through the kubelet's symlinks")
   void nodeMetadata() throws IOException {
     String metadata = TestHost.COPY + "/node-metadata/";
     host.write(metadata + "..2026/labels.json", "{\"kubernetes.io/hostname\":\"gpu1\"}");
@@ -226,12 +226,12 @@ class HostPreparationTest {
   static Stream<Arguments> links() {
     return Stream.of(
         arguments("plain", "/etc/x", "/etc/x"),
-        arguments(".. at the top stays", "/../../etc", "/etc"),
-        arguments("an absolute link begins at ROOT", "/abs/x", "/etc/x"),
-        arguments("a relative link", "/etc/rel/x", "/usr/x"),
-        arguments("a link that climbs out ends at ROOT", "/out/x", "/x"),
-        arguments(".. after a link goes up from its target", "/deep/../x", "/usr/x"),
-        arguments("what is not there is taken as written", "/no/such/x", "/no/such/x"));
+        arguments(".. at the root stays at the root", "/../../etc", "/etc"),
+        arguments("an absolute symlink starts at the host root", "/abs/x", "/etc/x"),
+        arguments("a relative symlink", "/etc/rel/x", "/usr/x"),
+        arguments("a symlink cannot escape the host root", "/out/x", "/x"),
+        arguments(".. after a symlink is relative to its target", "/deep/../x", "/usr/x"),
+        arguments("missing components are kept as written", "/no/such/x", "/no/such/x"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -249,7 +249,7 @@ class HostPreparationTest {
   }
 
   @Test
-  @DisplayName("a circle of links is an error, not an endless walk")
+  @DisplayName("a symlink loop is an error")
   void circle() throws IOException {
     Files.createSymbolicLink(host.path("/one"), Path.of("/two"));
     Files.createSymbolicLink(host.path("/two"), Path.of("one"));

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/// The few programs that scripts need in a changed root, copied from this computer with the
-/// libraries they load.
+/// Copies the programs that test scripts need, and their shared libraries, from this machine into a
+/// chroot.
 final class HostPrograms {
 
   private static final List<String> PROGRAMS =
@@ -51,7 +51,7 @@ final class HostPrograms {
 
   private static void install(Path root, String program) throws IOException {
     Path found = find(program);
-    // Scripts name both; a host has one linked to the other.
+    // Scripts use both paths; on a real host /bin is a symlink to /usr/bin.
     copy(found, root.resolve("usr/bin/" + program));
     copy(found, root.resolve("bin/" + program));
     for (String library : libraries(found)) {
@@ -66,7 +66,7 @@ final class HostPrograms {
         return file.toRealPath();
       }
     }
-    throw new IOException("this computer has no " + program);
+    throw new IOException("this machine has no " + program);
   }
 
   private static List<String> libraries(Path program) throws IOException {

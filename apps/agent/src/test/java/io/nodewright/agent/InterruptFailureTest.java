@@ -14,7 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Interrupts that fail, and what they say (06 §11, §12, §14 B50, B51).
+/// Failing interrupts and their error messages.
 class InterruptFailureTest {
 
   @TempDir Path directory;
@@ -26,7 +26,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("the second command fails: exit 1, marker 0 only; mended, it resumes at 1")
+  @DisplayName("after the second command fails, the next run resumes with that command")
   void failsThenResumes() throws IOException {
     host.hostProgram("systemctl", "[[ $1 != restart || -e " + host.path("/mended") + " ]]");
 
@@ -45,7 +45,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("systemctl is not on the host, though in the container")
+  @DisplayName("a systemctl that exists only in the container is not found")
   void notOnTheHost() throws IOException {
     Files.delete(host.path("/usr/bin/systemctl"));
 
@@ -64,7 +64,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("the unit does not exist: named in the one ERROR line and the termination log")
+  @DisplayName("a missing unit is named in the ERROR line and the termination log")
   void noSuchUnit() throws IOException {
     host.hostProgram(
         "systemctl", "[[ $2 != ghost ]] || { echo \"Unit $2.service not found.\" >&2; exit 5; }");
@@ -91,7 +91,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("a command that is no program")
+  @DisplayName("a command that is not a valid executable fails the run")
   void noProgram() throws IOException {
     Files.writeString(host.path("/usr/bin/systemctl"), "text\n");
 
@@ -107,7 +107,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("the log cannot be created: no command runs")
+  @DisplayName("no command runs if the log cannot be created")
   void noLog() throws IOException {
     host.write("/var/log", "a file");
 
@@ -123,7 +123,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("a marker reached through a link: refused, nothing runs")
+  @DisplayName("no command runs if a marker is a symlink")
   void linkedMarker() throws IOException {
     host.write("/elsewhere", "");
     Files.createDirectories(host.path(InterruptTest.MARKERS));
@@ -138,7 +138,7 @@ class InterruptFailureTest {
   }
 
   @Test
-  @DisplayName("a stop signal while command 1 of 3 runs: it is marked, no later one starts")
+  @DisplayName("after a stop signal, the current command is recorded and no later one starts")
   void stopped() throws IOException {
     ByteArrayOutputStream stdout =
         new ByteArrayOutputStream() {

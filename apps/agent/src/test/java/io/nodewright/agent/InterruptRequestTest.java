@@ -18,8 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The data of an interrupt (06 §11, §14 B46 to B49). Every refusal is also A94: no command, no
-/// marker.
+/// Parsing of interrupt payloads. A rejected payload runs no command and writes no marker.
 class InterruptRequestTest {
 
   private static final String MALFORMED =
@@ -35,19 +34,19 @@ class InterruptRequestTest {
         json("type a number", "{\"type\":5}", MALFORMED),
         json("empty type", "{\"type\":\"\"}", "unknown interrupt type \"\" (known: "),
         json(
-            "the resource's word",
+            "the CRD's name for the type",
             "{\"type\":\"reboot\"}",
             "unknown interrupt type \"reboot\" (known: node_restart, service_restart,"
                 + " restart_all_services, no_op, script_interrupt)"),
-        service("a text", "\"containerd\"", MALFORMED),
+        service("services is a string", "\"containerd\"", MALFORMED),
         service("a number", "[1]", MALFORMED),
         service("an option", "[\"--help\"]", "name \"--help\" is not allowed"),
         service("empty", "[\"\"]", "interrupt service name \"\" is not allowed"),
         service("a path", "[\"a/b\"]", "name \"a/b\" is not allowed"),
-        service("a blank", "[\"a b\"]", "name \"a b\" is not allowed"),
+        service("a space", "[\"a b\"]", "name \"a b\" is not allowed"),
         service("a no-break space", "[\"a\\u00a0b\"]", "is not allowed"),
-        service("a control character of C1", "[\"a\\u0085b\"]", "is not allowed"),
-        service("a line end", "[\"ok\", \"a\\n\"]", "is not allowed"));
+        service("a C1 control character", "[\"a\\u0085b\"]", "is not allowed"),
+        service("a newline", "[\"ok\", \"a\\n\"]", "is not allowed"));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Interrupts that are no reboot (06 §11). The host's `systemctl` and `service` are stand-ins that
-/// record their calls.
+/// Interrupts other than reboots. The host's `systemctl` and `service` are stubs that record their
+/// calls.
 class InterruptTest {
 
   static final String MARKERS = TestHost.STATE + "/interrupts/flags/demo-u-3_tuning_1.1.6";
@@ -37,7 +37,7 @@ class InterruptTest {
     host = givePrograms(new TestHost(directory));
   }
 
-  /// The programs that interrupts call, as stand-ins.
+  /// Installs stubs for the programs that interrupts call.
   static TestHost givePrograms(TestHost host) throws IOException {
     return host.hostProgram("systemctl", "echo told; echo warned >&2")
         .hostProgram("service", "")
@@ -47,7 +47,7 @@ class InterruptTest {
 
   private static Arguments wire(
       String type, String json, List<String> calls, List<String> markers) {
-    return arguments("A77 " + type, json, calls, markers);
+    return arguments(type, json, calls, markers);
   }
 
   static Stream<Arguments> wireTypes() {
@@ -92,7 +92,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("a command runs in COPY, with the container's environment and no step's")
+  @DisplayName("a command runs in the package directory, without step or JVM variables")
   void surroundings() throws IOException {
     host.set("X", "of the container").set("JAVA_TOOL_OPTIONS", "-Dx=1");
     host.hostProgram(
@@ -104,7 +104,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("a name on PATH that is a link, no program or a directory")
+  @DisplayName("the PATH search follows symlinks and skips directories and non-executables")
   void lookUp() throws IOException {
     Files.createDirectories(host.path("/usr/local/bin/systemctl"));
     host.write("/bin/systemctl", "no program: the execute bit is missing");
@@ -119,7 +119,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("two services: daemon-reload and each restart has a marker with its time")
+  @DisplayName("daemon-reload and each restart get a timestamped marker")
   void markerContent() throws IOException {
     host.interrupt(AND_B);
 
@@ -133,7 +133,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("markers 0 and 1 exist: only command 2 runs")
+  @DisplayName("commands that have a marker are skipped")
   void goesOn() throws IOException {
     host.write(MARKERS + "/service_restart_0.complete", "2026-01-01 00:00:00\n");
     host.write(MARKERS + "/service_restart_1.complete", "");
@@ -142,7 +142,7 @@ class InterruptTest {
     assertEquals(List.of("systemctl restart b.service"), host.calls());
   }
 
-  @ParameterizedTest(name = "{0}, a second time: nothing runs, exit 0, no log")
+  @ParameterizedTest(name = "{0}: a second run succeeds without running a command or writing a log")
   @MethodSource("done")
   void doneBefore(String type, String json) throws IOException {
     host.interrupt(json);
@@ -167,7 +167,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("a command's marker is absent until it succeeded")
+  @DisplayName("a command's marker is written only after it succeeds")
   void markerAfterSuccess() throws IOException {
     host.hostProgram(
         "systemctl", "ls " + host.path(MARKERS) + " >> " + host.path("/seen") + " 2>&1; true");
@@ -185,7 +185,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("a new generation in the resource id runs again, old markers stay")
+  @DisplayName("a new generation runs the commands again and keeps the old markers")
   void newGeneration() throws IOException {
     host.interrupt(NO_OP);
     host.interrupt(AND_B);
@@ -198,7 +198,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("with logs switched off there is no log, not even a directory")
+  @DisplayName("no log directory is created when logs are disabled")
   void logsOff() throws IOException {
     host.set("SKYHOOK_AGENT_WRITE_LOGS", "false");
 
@@ -207,7 +207,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("one log a run holds the output of all its commands; the newest five stay")
+  @DisplayName("each run writes one log for all its commands, and the newest five are kept")
   void log() throws IOException {
     for (int generation = 1; generation <= 6; generation++) {
       host.set("SKYHOOK_RESOURCE_ID", "demo-u-" + generation + "_tuning_1.1.6");
@@ -227,7 +227,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("config.json broken, or COPY absent: created empty, the interrupt works")
+  @DisplayName("an interrupt needs neither a valid config.json nor a package directory")
   void needsNoPackage() throws IOException {
     host.config("{");
     assertEquals(0, host.interrupt(AND_B).exit());
@@ -241,7 +241,7 @@ class InterruptTest {
   }
 
   @Test
-  @DisplayName("root_dir is not laid over the host by an interrupt")
+  @DisplayName("an interrupt does not copy root_dir to the host")
   void noOverlay() throws IOException {
     host.write(TestHost.COPY + "/root_dir/etc/x", "");
 

@@ -26,9 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `kill -9` of the agent and its steps at random moments, over a package with ten steps: the host
-/// always ends as after a run that nobody disturbed, and nothing that the agent wrote is ever torn
-/// (06 §5.1, §8, §9).
+/// Kills the agent and its steps with SIGKILL at random times while it applies a ten-step package.
+/// The host must end up as after an undisturbed run, and no file may ever be partially written.
 class KilledAgentTest {
 
   private static final int STEPS = 10;
@@ -38,14 +37,14 @@ class KilledAgentTest {
   @TempDir Path directory;
 
   @Test
-  @DisplayName("killed eight times at random moments: the end of a clean run")
+  @DisplayName("eight random kills leave the same state as a clean run")
   void killed() throws IOException, InterruptedException {
     killed(8, new Random(1));
   }
 
   @Tag("slow")
   @Test
-  @DisplayName("killed 200 times at random moments: the end of a clean run")
+  @DisplayName("200 random kills leave the same state as a clean run")
   void killedTwoHundredTimes() throws IOException, InterruptedException {
     killed(200, new Random(2));
   }
@@ -72,7 +71,7 @@ class KilledAgentTest {
     }
   }
 
-  /// Names only what differs: the whole of two hosts is too much to read.
+  /// Compares only the differing entries, to keep a failure message readable.
   private static void assertAlike(Map<String, String> wanted, Map<String, String> found) {
     Map<String, String> missing = new TreeMap<>(wanted);
     missing.entrySet().removeAll(found.entrySet());
@@ -81,7 +80,7 @@ class KilledAgentTest {
     assertEquals(missing, other);
   }
 
-  /// Ten steps that each leave a file, a `root_dir` and an expected file.
+  /// A host whose package has ten steps that each write a file, a `root_dir` and an expected file.
   private TestHost aHost(String name) throws IOException {
     TestHost host = new TestHost(Files.createDirectory(directory.resolve(name)));
     StepJson[] steps = new StepJson[STEPS];
@@ -102,7 +101,7 @@ class KilledAgentTest {
     return host;
   }
 
-  /// Whether the run was killed before its end; its own success ends the mode.
+  /// Kills a run after a random delay. Returns false if the run had already succeeded.
   private static boolean killedIn(TestHost host, String mode, Random random)
       throws IOException, InterruptedException {
     try (AgentProcess agent = AgentProcess.start(host, mode)) {
@@ -114,7 +113,7 @@ class KilledAgentTest {
     }
   }
 
-  /// Whatever is there at that moment is whole.
+  /// Asserts that no marker, copied file or history file is partially written.
   private static void assertWhole(TestHost host) throws IOException {
     for (String name : host.names(TestHost.FLAGS)) {
       if (!name.startsWith(".nw-")) {
@@ -133,7 +132,8 @@ class KilledAgentTest {
     }
   }
 
-  /// A check that was killed after it had recorded its version records it again: one entry each.
+  /// Allows repeated entries, since a check that is killed after recording its version records it
+  /// again.
   private static void assertHistory(TestHost host) throws IOException {
     try {
       Json.Obj ledger = (Json.Obj) JsonReader.read(Files.readAllBytes(host.path(LEDGER))).value();
@@ -143,12 +143,12 @@ class KilledAgentTest {
         assertEquals(new Json.Text("1.1.6"), ((Json.Obj) entry).fields().get("version"));
       }
     } catch (JsonFault e) {
-      throw new AssertionError("the ledger is torn: " + e.reason(), e);
+      throw new AssertionError("the history file is corrupt: " + e.reason(), e);
     }
   }
 
-  /// All files of the host with their modes and contents, but for times and for logs: a run that
-  /// was killed leaves a log.
+  /// The mode and content of every file on the host. Omits timestamps, logs and the history file,
+  /// which killed runs add to.
   private static Map<String, String> endState(TestHost host) throws IOException {
     Map<String, String> state = new TreeMap<>();
     List<Path> all = new ArrayList<>();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Output and logs of steps (06 §6.3).
+/// Step output and log files.
 class LogsTest {
 
   private static final String DIRECTORY = TestHost.LOGS + "/tuning/1.1.6";
@@ -39,7 +39,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("stdout and stderr stay apart; the log holds both, byte for byte")
+  @DisplayName("stdout and stderr are forwarded separately, and the log has both unchanged")
   void twoStreams() throws IOException {
     host.script("a.sh", "printf 'a\\n'; printf 'b\\r\\377' >&2");
 
@@ -54,7 +54,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("a megabyte on each stream comes through whole")
+  @DisplayName("a megabyte on each stream is forwarded completely")
   void muchOutput() throws IOException {
     host.script("a.sh", "head -c 1000000 /dev/zero & head -c 1000000 /dev/zero >&2; wait");
 
@@ -68,7 +68,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("a step's log lies in the step's directory under its name and the time")
+  @DisplayName("a log's path mirrors the step's path and ends in a timestamp")
   void nameOfLog() throws IOException {
     host.script("scripts/x.sh", "true");
     host.config(aPackage().steps("apply", aStep("scripts/x.sh")).steps("apply-check", aCheck()));
@@ -81,7 +81,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("logs of the same instant are numbered, past numbers that were deleted")
+  @DisplayName("logs with the same timestamp are numbered without filling gaps")
   void sameInstant() throws IOException {
     InstantSource stopped = InstantSource.fixed(Instant.parse("2026-06-30T19:34:56.000000007Z"));
     Agent agent = new Agent(host.container, stopped, host.stop);
@@ -102,7 +102,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("of seven runs, failing or not, the five newest logs are left")
+  @DisplayName("the five newest logs are kept, whether their runs failed or not")
   void fiveLogs() throws IOException {
     host.script("a.sh", "echo run $RUN; exit $((RUN % 2))");
 
@@ -118,7 +118,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("old logs count and go with their .err files; foreign names stay")
+  @DisplayName("old logs are deleted with their .err files, and unrelated files are kept")
   void olderLogs() throws IOException {
     List<String> kept =
         List.of(
@@ -156,7 +156,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("without logs the log directory is not even made")
+  @DisplayName("no log directory is created when logs are disabled")
   void noLogs() throws IOException {
     assertEquals(0, host.set("SKYHOOK_AGENT_WRITE_LOGS", "false").run("apply").exit());
 
@@ -164,7 +164,7 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("a log that cannot be made: the step is not run")
+  @DisplayName("a step does not run if its log cannot be created")
   void logCannotBeMade() throws IOException {
     host.write(TestHost.LOGS, "a file in the directory's place");
 
@@ -178,9 +178,9 @@ class LogsTest {
   }
 
   @Test
-  @DisplayName("log clean-up fails after success: the marker is there, the second run skips")
+  @DisplayName("a step stays recorded as done if log cleanup fails afterward")
   void cleanUpFails() throws IOException {
-    // The step turns the log directory into a link, through which nothing is removed.
+    // The step replaces the log directory with a symlink, which the agent refuses to follow.
     host.script(
         "a.sh",
         "cd \"$SKYHOOK_DIR/../../../../log/skyhook/demo/tuning\" && mv 1.1.6 x && ln -s x 1.1.6");

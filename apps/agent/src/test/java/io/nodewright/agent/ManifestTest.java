@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// config.json: what is refused (06 §7, §14 B14 to B34, B58). Every refusal is also A27: that
-/// message, no step, a host untouched; and A98: one ERROR line and no stack trace.
+/// Invalid config.json files. Each must produce one ERROR line without a stack trace, run no step
+/// and leave the host unchanged.
 class ManifestTest {
 
   private static final String FIT = "config.json does not fit schema v1: ";
@@ -40,7 +40,7 @@ class ManifestTest {
   static Stream<Arguments> refusedTexts() {
     return Stream.of(
         arguments("empty file", "", "config.json: not JSON: line 1, column 1"),
-        arguments("broken off", "{", "config.json: not JSON: line 1, column 2"),
+        arguments("truncated", "{", "config.json: not JSON: line 1, column 2"),
         arguments("comment", "{\n // no\n}", "config.json: not JSON: line 2, column"),
         arguments("byte order mark", "\uFEFF{}", "not JSON: line 1, column 1: begins with"),
         arguments("trailing text", "{} x", "config.json: not JSON: line 1, column"),
@@ -58,7 +58,7 @@ class ManifestTest {
             anApplyPackage().without("schema_version"),
             "config.json: schema_version is missing"),
         top(
-            "a number",
+            "schema_version is a number",
             anApplyPackage().with("schema_version", "1"),
             "config.json: schema_version: text expected"),
         top(
@@ -74,7 +74,7 @@ class ManifestTest {
             anApplyPackage().with("schema_version", "\"latest\""),
             "unknown schema version \"latest\" (known: v1)"),
         top(
-            "B18 V1",
+            "an uppercase schema version",
             anApplyPackage().with("schema_version", "\"V1\""),
             "unknown schema version \"V1\" (known: v1)"),
         missing("package_name"),
@@ -90,7 +90,7 @@ class ManifestTest {
             anApplyPackage().with("package_name", "\"a/b\""),
             "package_name \"a/b\" is not a single path component"),
         top(
-            "name that climbs",
+            "name is ..",
             anApplyPackage().with("package_name", "\"..\""),
             "package_name \"..\" is not a single path component"),
         top("no modes", aPackage(), "config.json: modes: no mode has a step"),
@@ -123,7 +123,7 @@ class ManifestTest {
         .map(
             version ->
                 top(
-                    "B20 " + version,
+                    "invalid version " + version,
                     anApplyPackage().with("package_version", "\"" + version + "\""),
                     FIT + "/package_version: "));
   }
@@ -133,7 +133,7 @@ class ManifestTest {
         .map(
             mode ->
                 top(
-                    "B29 " + mode,
+                    "no check mode for " + mode,
                     aPackage().steps(mode, aStep("a.sh")),
                     "mode \"" + mode + "\" has steps but \"" + mode + "-check\" has none"));
   }
@@ -144,7 +144,7 @@ class ManifestTest {
         .map(
             field ->
                 step(
-                    "B22 " + field,
+                    "step without " + field,
                     aStep("a.sh").without(field),
                     FIT + "/modes/apply/0: required property \"" + field + "\" is missing"));
   }
@@ -153,11 +153,11 @@ class ManifestTest {
     String codes = FIT + "/modes/apply/0/returncodes";
     return Stream.of(
         step("no code", aStep("a.sh").codes(""), codes + ": at least one"),
-        step("a text", aStep("a.sh").codes("\"0\""), codes + "/0: integer expected"),
-        step("a fraction", aStep("a.sh").codes("0.5"), codes + "/0: integer expected"),
-        step("no array", aStep("a.sh").with("returncodes", "0"), codes + ": array expected"),
+        step("code is a string", aStep("a.sh").codes("\"0\""), codes + "/0: integer expected"),
+        step("code is a fraction", aStep("a.sh").codes("0.5"), codes + "/0: integer expected"),
+        step("returncodes is not an array", aStep("a.sh").with("returncodes", "0"), codes + ": array expected"),
         step(
-            "arguments no array",
+            "arguments is not an array",
             aStep("a.sh").with("arguments", "\"x\""),
             FIT + "/modes/apply/0/arguments: array expected"),
         step(
@@ -173,15 +173,15 @@ class ManifestTest {
             aStep("a.sh").with("env", "null"),
             FIT + "/modes/apply/0/env: object expected"),
         step(
-            "env of a name that sets another variable",
+            "env name contains =",
             aStep("a.sh").with("env", "{\"STEP_ROOT=/x:\": \"y\"}"),
             FIT + "/modes/apply/0/env: \"STEP_ROOT=/x:\" is not a valid variable name"),
         step(
-            "on_host a text",
+            "on_host is a string",
             aStep("a.sh").with("on_host", "\"true\""),
             FIT + "/modes/apply/0/on_host: boolean expected"),
         step(
-            "name with a blank",
+            "name with a space",
             aStep("a.sh").with("name", "\"a b\""),
             "/modes/apply/0/name: \"a b\" does not match ^[a-zA-Z0-9_\\-.]+$"),
         step(
@@ -193,20 +193,20 @@ class ManifestTest {
             aStep("a.sh").with("name", "\"a/b\""),
             "/modes/apply/0/name: \"a/b\" does not match"),
         step(
-            "path climbs",
+            "path starts with ..",
             aStep("../x"),
             "config.json: step path \"../x\" leads out of skyhook_dir"),
         step(
             "path is absolute", aStep("/bin/sh"), "step path \"/bin/sh\" leads out of skyhook_dir"),
         step("path is empty", aStep(""), "step path \"\" leads out of skyhook_dir"),
         step(
-            "path goes down and climbs",
+            "path escapes through a subdirectory",
             aStep("a/../../x"),
             "step path \"a/../../x\" leads out of skyhook_dir"));
   }
 
-  /// Every row of the tables above, led by those ids.
-  static Stream<Arguments> allRefused(String ids) {
+  /// All invalid configs from the methods above.
+  static Stream<Arguments> refused() {
     return Stream.of(
             refusedTexts(),
             refusedDocuments(),
@@ -214,13 +214,7 @@ class ManifestTest {
             refusedPairs(),
             refusedStepFields(),
             refusedSteps())
-        .flatMap(rows -> rows)
-        .map(Arguments::get)
-        .map(row -> arguments(ids + " " + row[0], row[1], row[2]));
-  }
-
-  static Stream<Arguments> refused() {
-    return allRefused("U8");
+        .flatMap(rows -> rows);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -240,7 +234,7 @@ class ManifestTest {
   }
 
   @Test
-  @DisplayName("config.json absent, then a directory")
+  @DisplayName("the run fails if config.json is missing or is a directory")
   void cannotBeRead() throws IOException {
     assertRefused(host.run("apply"), "config.json: cannot be read: no such file");
 
@@ -259,7 +253,7 @@ class ManifestTest {
   }
 
   @Test
-  @DisplayName("missing step files are listed, sorted, in every mode")
+  @DisplayName("every mode reports missing step files in sorted order")
   void missingStepFiles() throws IOException {
     host.config(
         anApplyPackage()
@@ -293,7 +287,7 @@ class ManifestTest {
 
   private static Arguments missing(String field) {
     return top(
-        "B19 " + field,
+        "missing " + field,
         anApplyPackage().without(field),
         FIT + "required property \"" + field + "\" is missing");
   }

@@ -14,10 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The names of completion markers (06 §8.2).
+/// The file names of completion markers.
 class MarkerNamesTest {
 
-  static Stream<Arguments> table8_2() {
+  static Stream<Arguments> knownNames() {
     return Stream.of(
         arguments(
             "path with directory",
@@ -47,7 +47,7 @@ class MarkerNamesTest {
             "shellscript_run.sh_WydhcHBseSddX1swXQ==",
             "508f1ee1a73a1d00994787e758801ef7e517c8f77d16847329ffa471d3c45d51"),
         arguments(
-            "signs to escape, env, in the container",
+            "escaped characters, env, and on_host false",
             "a.sh",
             List.of("x<y&z", "it's"),
             List.of(0L),
@@ -67,7 +67,7 @@ class MarkerNamesTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("table8_2")
+  @MethodSource("knownNames")
   void names(
       String rule,
       String path,
@@ -93,10 +93,10 @@ class MarkerNamesTest {
         arguments("single quote", "it's", "[\"it's\"]"),
         arguments("both quotes", "'\"", "['\\'\"']"),
         arguments("double quote", "\"", "['\"']"),
-        arguments("backslash and line end", "\\\n\r\t", "['\\\\\\n\\r\\t']"),
+        arguments("backslash and line breaks", "\\\n\r\t", "['\\\\\\n\\r\\t']"),
         arguments("control", "\u0001\u007f\u0085", "['\\x01\\x7f\\x85']"),
         arguments("no-break space and zero width", "\u00a0\u200b", "['\\xa0\\u200b']"),
-        arguments("beyond 16 bits", "\udb40\udc01", "['\\U000e0001']"),
+        arguments("a supplementary code point", "\udb40\udc01", "['\\U000e0001']"),
         arguments("printable", "é 日 😀", "['é 日 😀']"));
   }
 

@@ -30,10 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Completion markers (06 §8).
+/// Completion markers, and how they decide whether a step runs.
 class MarkersTest {
 
-  // Of a step `a.sh` without arguments and env, code 0, on host.
+  // The legacy marker of `a.sh` with no arguments and return code 0.
   private static final String LEGACY = TestHost.FLAGS + "a.sh_W11fWzBd";
 
   @TempDir Path directory;
@@ -56,7 +56,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("success writes both markers, 0600, with content as specified")
+  @DisplayName("a successful step writes both markers with mode 0600")
   void bothMarkers() throws IOException {
     assertTrue(runs("apply"));
 
@@ -84,7 +84,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("a run killed between its two markers: the next one completes the pair")
+  @DisplayName("if a run is killed between its two markers, the next run writes the second")
   void completesThePair() throws IOException {
     assertTrue(runs("apply"));
     List<String> both = host.names(TestHost.FLAGS);
@@ -103,8 +103,8 @@ class MarkersTest {
 
   static Stream<Arguments> olderMarkers() {
     return Stream.of(
-        arguments("legacy marker of 6.x", "a.sh_W11fWzBd"),
-        arguments("fingerprint marker of 7.x", fingerprintFile()));
+        arguments("the 6.x agent's legacy marker", "a.sh_W11fWzBd"),
+        arguments("the 7.x agent's fingerprint marker", fingerprintFile()));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -117,11 +117,11 @@ class MarkersTest {
     assertEquals(0, ran.exit());
     assertEquals("", ran.output());
     assertTrue(ran.stderr().contains("level=INFO msg=\"step \"a.sh\" already done\""));
-    assertEquals(List.of(name), host.names(TestHost.FLAGS), "what an older agent left stays");
+    assertEquals(List.of(name), host.names(TestHost.FLAGS), "an older agent's marker is left alone");
   }
 
   @Test
-  @DisplayName("a legacy name with a slash is a nested marker and is found again")
+  @DisplayName("a legacy marker name with a slash creates a subdirectory")
   void nestedMarker() throws IOException {
     configure(aStep("a.sh").arguments("?x"));
 
@@ -131,7 +131,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("an argument of 300 characters leaves the fingerprint marker only")
+  @DisplayName("a step whose legacy marker name is too long gets only the fingerprint marker")
   void longArgument() throws IOException {
     configure(aStep("a.sh").arguments("x".repeat(300)));
 
@@ -154,7 +154,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("two keys of one package both run, and each takes away only its own markers")
+  @DisplayName("two keys of one package both run, and each removes only its own markers")
   void twoKeys() throws IOException {
     host.config(
         anApplyPackage().steps("config", aStep("only_first.sh")).steps("config-check", aCheck()));
@@ -174,9 +174,9 @@ class MarkersTest {
     assertFalse(runs("apply"));
   }
 
-  /// A marker that came back with a host that went down hard would skip the step of a new install.
+  /// If a deleted marker reappeared after a host crash, a reinstall would skip its step.
   @Test
-  @DisplayName("markers that were removed are gone from the disk too")
+  @DisplayName("marker deletions are synced to disk")
   void removalIsFlushed() throws IOException {
     assertTrue(runs("apply"));
     Path flushes = directory.resolve("flushes.jfr");
@@ -195,21 +195,21 @@ class MarkersTest {
         RecordingFile.readAllEvents(flushes).stream()
             .filter(event -> flags.equals(event.getString("path")))
             .count(),
-        "one flush of their directory for each of the two");
+        "the directory is synced once per deleted marker");
   }
 
-  static Stream<Arguments> table8_1() {
+  static Stream<Arguments> decisions() {
     return Stream.of(
         row("no marker", false, true, Mode.APPLY, false, StepDecision.RUN),
         row("always run", true, true, Mode.APPLY, false, StepDecision.RUN_AGAIN),
-        row("always run in config", true, true, Mode.CONFIG, true, StepDecision.RUN_AGAIN),
+        row("the always-run override also applies in config", true, true, Mode.CONFIG, true, StepDecision.RUN_AGAIN),
         row("config", true, false, Mode.CONFIG, false, StepDecision.RUN),
         row("uninstall", true, false, Mode.UNINSTALL, false, StepDecision.RUN),
         row("upgrade", true, false, Mode.UPGRADE, false, StepDecision.RUN),
-        row("apply, looks after itself", true, false, Mode.APPLY, true, StepDecision.RUN),
-        row("post-interrupt, likewise", true, false, Mode.POST_INTERRUPT, true, StepDecision.RUN),
-        row("apply, done", true, false, Mode.APPLY, false, StepDecision.SKIP),
-        row("post-interrupt, done", true, false, Mode.POST_INTERRUPT, false, StepDecision.SKIP));
+        row("apply reruns an idempotent step", true, false, Mode.APPLY, true, StepDecision.RUN),
+        row("post-interrupt reruns an idempotent step", true, false, Mode.POST_INTERRUPT, true, StepDecision.RUN),
+        row("apply skips a completed step", true, false, Mode.APPLY, false, StepDecision.SKIP),
+        row("post-interrupt skips a completed step", true, false, Mode.POST_INTERRUPT, false, StepDecision.SKIP));
   }
 
   private static Arguments row(
@@ -219,11 +219,11 @@ class MarkersTest {
       Mode mode,
       boolean alwaysRuns,
       StepDecision expected) {
-    return arguments("A35 " + words, marker, always, mode, alwaysRuns, expected);
+    return arguments(words, marker, always, mode, alwaysRuns, expected);
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("table8_1")
+  @MethodSource("decisions")
   void decision(
       String rule,
       boolean marker,
@@ -236,7 +236,7 @@ class MarkersTest {
         new Step("n", "a.sh", List.of(), List.of(0L), true, alwaysRuns, false, new TreeMap<>());
     assertEquals(expected, StepDecision.of(marker, always, mode, step));
 
-    // And in a real run.
+    // Check that a real run agrees.
     StepJson json = alwaysRuns ? aStep("a.sh").alwaysRuns() : aStep("a.sh");
     host.config(
         aPackage().steps(mode.word(), json).steps(mode.check().orElseThrow().word(), aCheck()));
@@ -254,11 +254,11 @@ class MarkersTest {
 
   static Stream<Arguments> links() {
     return Stream.of(
-        arguments("flags is a link", TestHost.STATE + "/flags", "apply"),
-        arguments("a marker is a link", LEGACY, "apply"),
-        arguments("history is a link", TestHost.STATE + "/history", "apply-check"),
-        arguments("the ledger is a link", TestHost.STATE + "/history/tuning.json", "apply-check"),
-        arguments("a log directory is a link", TestHost.LOGS + "/tuning", "apply"));
+        arguments("flags is a symlink", TestHost.STATE + "/flags", "apply"),
+        arguments("a marker is a symlink", LEGACY, "apply"),
+        arguments("history is a symlink", TestHost.STATE + "/history", "apply-check"),
+        arguments("the history file is a symlink", TestHost.STATE + "/history/tuning.json", "apply-check"),
+        arguments("a log directory is a symlink", TestHost.LOGS + "/tuning", "apply"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -279,7 +279,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("a link above the state is followed as the host would, inside ROOT")
+  @DisplayName("a symlink above the state directory is resolved inside the host root")
   void linkAboveState() throws IOException {
     Files.move(host.path("/var"), host.path("/data"));
     Files.createSymbolicLink(host.path("/var"), Path.of("/data"));
@@ -290,7 +290,7 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("a directory in a marker's place")
+  @DisplayName("the run fails if a marker is a directory")
   void markerIsDirectory() throws IOException {
     Files.createDirectories(host.path(LEGACY));
 
@@ -303,9 +303,9 @@ class MarkersTest {
   }
 
   @Test
-  @DisplayName("a step that is done but cannot be recorded fails the run and leaves no half marker")
+  @DisplayName("if a marker cannot be written, the run fails and leaves neither marker")
   void cannotBeRecorded() throws IOException {
-    // The step itself takes the fingerprint marker's place, after the agent looked for it.
+    // The step creates a directory at its own marker's path, after the agent has checked it.
     String flag = "$SKYHOOK_DIR/../flags/tuning/1.1.6";
     host.script(
         "a.sh",

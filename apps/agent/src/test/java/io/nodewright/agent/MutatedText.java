@@ -5,10 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/// Damages a text the way editors, templates, disks and enemies do. The same seed gives the same
-/// damage.
+/// Applies random mutations to a text, for fuzzing. The same seed gives the same result.
 ///
-/// @param tokens words that mean something in such texts, put in at random places
+/// @param tokens syntactically significant strings to insert at random positions
 record MutatedText(List<String> tokens) {
 
   static final List<String> JSON =
@@ -73,8 +72,8 @@ record MutatedText(List<String> tokens) {
     int from = random.nextInt(bytes.length + 1);
     int to = Math.min(bytes.length, from + 1 + random.nextInt(1 + random.nextInt(40)));
     return switch (random.nextInt(7)) {
-      case 0 -> spliced(bytes, from, to, new byte[0]); // lost
-      case 1 -> spliced(bytes, from, from, Arrays.copyOfRange(bytes, from, to)); // doubled
+      case 0 -> spliced(bytes, from, to, new byte[0]); // delete
+      case 1 -> spliced(bytes, from, from, Arrays.copyOfRange(bytes, from, to)); // duplicate
       case 2 -> spliced(bytes, from, from, token(random));
       case 3 -> spliced(bytes, from, to, token(random));
       case 4 -> {
@@ -88,7 +87,7 @@ record MutatedText(List<String> tokens) {
         int elsewhere = random.nextInt(bytes.length + 1);
         yield spliced(bytes, elsewhere, elsewhere, Arrays.copyOfRange(bytes, from, to));
       }
-      default -> random.nextInt(10) == 0 ? Arrays.copyOf(bytes, from) : bytes; // broken off
+      default -> random.nextInt(10) == 0 ? Arrays.copyOf(bytes, from) : bytes; // truncate
     };
   }
 

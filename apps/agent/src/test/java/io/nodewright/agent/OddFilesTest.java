@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What lies where the agent reads may be anything: it neither waits for it nor takes it whole, and
-/// says in its own words what is wrong.
+/// Special, oversized and oddly named input files. The agent must not block on them or read them
+/// entirely, and must give a clear error.
 class OddFilesTest {
 
   private static final long FOUR_GIB = 1L << 32;
@@ -46,7 +46,7 @@ class OddFilesTest {
 
   @Test
   @Timeout(value = 30, unit = TimeUnit.SECONDS, threadMode = ThreadMode.SEPARATE_THREAD)
-  @DisplayName("config.json a fifo that nobody writes to: refused, not waited for")
+  @DisplayName("a config.json that is a FIFO is rejected without blocking")
   void configIsFifo() throws IOException, InterruptedException {
     Path config = host.path(CONFIG);
     Files.delete(config);
@@ -59,7 +59,7 @@ class OddFilesTest {
   }
 
   @Test
-  @DisplayName("config.json of 4 GiB: too large, not a matter of memory")
+  @DisplayName("a 4 GiB config.json is rejected without exhausting memory")
   void configIsHuge() throws IOException {
     huge(CONFIG);
 
@@ -69,7 +69,7 @@ class OddFilesTest {
   }
 
   @Test
-  @DisplayName("a ledger of 4 GiB is damaged: moved aside, and the run goes on")
+  @DisplayName("a 4 GiB history file is backed up as corrupt, and the run continues")
   void ledgerIsHuge() throws IOException {
     huge(LEDGER);
 
@@ -81,7 +81,7 @@ class OddFilesTest {
   }
 
   @Test
-  @DisplayName("a path that leads up but stays inside is run, marked and skipped")
+  @DisplayName("a step path may contain .. if it stays inside skyhook_dir")
   void pathLeadsUpInside() throws IOException {
     Files.createDirectories(host.step("sub"));
     host.config(aPackage().steps("apply", aStep("sub/../a.sh")).steps("apply-check", aCheck()));

@@ -12,19 +12,19 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The agent as process 1 of a container that has process numbers of its own.
+/// The agent as PID 1 of its own PID namespace.
 class OrphansTest {
 
   private static final List<String> AS_PROCESS_1 =
       List.of("unshare", "--pid", "--fork", "--mount-proc");
 
   @Test
-  @DisplayName("what a step left behind is reaped when it ends: no zombie to wait for")
+  @DisplayName("a step's orphaned processes are reaped")
   void reapsOrphans(@TempDir Path directory) throws IOException, InterruptedException {
     Assumptions.assumeTrue(
-        Capabilities.mayChangeRoot(), "needs namespaces of its own: run the tests as root");
+        Capabilities.mayChangeRoot(), "needs a new PID namespace: run the tests as root");
     TestHost host = new TestHost(directory).config(anApplyPackage()).script("a_check.sh", "true");
-    // The inner shell ends at once, so `sleep` has no parent but process 1.
+    // The inner shell exits immediately, so `sleep` is reparented to PID 1.
     host.script(
         "a.sh",
         """

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A step's output: passed on as it comes, whatever it is and however much (06 §6.3).
+/// Step output is streamed, regardless of its content and size.
 class OutputTest {
 
   private static final long MIB = 1 << 20;
   private static final String LOGS = TestHost.LOGS + "/tuning/1.1.6";
 
-  /// What the agent may have resident, all told. Output that were kept would not fit.
+  /// Limit on the agent's resident memory. Buffering the output would exceed it.
   private static final long BOUND_MIB = 96;
 
   @TempDir Path directory;
@@ -56,7 +56,7 @@ class OutputTest {
 
   @Test
   @Timeout(value = 60, unit = TimeUnit.SECONDS)
-  @DisplayName("output comes as it is written, also half a line")
+  @DisplayName("output is forwarded immediately, including partial lines")
   void asItComes() throws IOException {
     host.script("a.sh", "printf 'half a '; read -r _ < " + gate() + "; echo line");
     ByteArrayOutputStream stdout =
@@ -65,7 +65,7 @@ class OutputTest {
           public synchronized void write(byte[] bytes, int from, int count) {
             super.write(bytes, from, count);
             if (toString(StandardCharsets.UTF_8).endsWith("half a ")) {
-              openGate(); // the step goes on only now
+              openGate(); // the step is blocked until now
             }
           }
         };
@@ -77,7 +77,7 @@ class OutputTest {
   }
 
   @Test
-  @DisplayName("output that is no text stays as it is, on stdout and in the log")
+  @DisplayName("binary output reaches stdout and the log unchanged")
   void binary() throws IOException {
     byte[] bytes = new byte[4096];
     for (int i = 0; i < bytes.length; i++) {
@@ -97,14 +97,14 @@ class OutputTest {
   }
 
   @Test
-  @DisplayName("32 MiB without a line end are passed on in bounded memory")
+  @DisplayName("32 MiB without a newline is forwarded in bounded memory")
   void muchOutput() throws IOException, InterruptedException {
     passesOn(32 * MIB);
   }
 
   @Tag("slow")
   @Test
-  @DisplayName("1 GiB without a line end is passed on in bounded memory")
+  @DisplayName("1 GiB without a newline is forwarded in bounded memory")
   void hugeOutput() throws IOException, InterruptedException {
     passesOn(1024 * MIB);
   }
@@ -128,7 +128,7 @@ class OutputTest {
   }
 
   @Test
-  @DisplayName("every step is reaped: no dead child is left, whatever became of it")
+  @DisplayName("a step leaves no zombie, however it ends")
   void reaped() throws IOException {
     host.set("OVERLAY_ALWAYS_RUN_STEP", "true");
     for (String end : List.of("true", "exit 3", "kill -KILL $$", "(exit 0 &) ; exit 0")) {
@@ -156,7 +156,7 @@ class OutputTest {
     try {
       return Optional.of(Files.readString(process.resolve("status")));
     } catch (IOException e) {
-      return Optional.empty(); // it has gone
+      return Optional.empty(); // the process has exited
     }
   }
 }

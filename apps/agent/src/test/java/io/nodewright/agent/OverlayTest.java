@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `root_dir` laid over the host (06 §10).
+/// Copying a package's `root_dir` to the host.
 class OverlayTest {
 
   private static final String ROOT_DIR = TestHost.COPY + "/root_dir";
@@ -49,7 +49,7 @@ class OverlayTest {
   }
 
   @Test
-  @DisplayName("root_dir replaces files with their modes and leaves directories their own")
+  @DisplayName("root_dir replaces files and their modes, but existing directories keep theirs")
   void overlay() throws IOException {
     host.write("/etc/x", "old");
     host.write("/etc/y", "untouched");
@@ -74,7 +74,7 @@ class OverlayTest {
   }
 
   @Test
-  @DisplayName("a killed run leaves no directory with other bits, nor an unfinished one")
+  @DisplayName("a killed run's temporary directory is removed, and the new one has the right mode")
   void newDirectories() throws IOException {
     host.write(ROOT_DIR + "/opt/tool/t", "tool");
     mode(host.path(ROOT_DIR + "/opt/tool"), "rwxrwx---");
@@ -82,7 +82,7 @@ class OverlayTest {
     assertEquals("rwxrwx---", mode(host.path("/opt/tool")));
     assertEquals(List.of("tool"), host.names("/opt"));
 
-    // As if the run had been killed between making the directory and giving it its name.
+    // Simulate a run that was killed between creating the directory and renaming it.
     String owner = Integer.toHexString((TestHost.STATE + " tuning").hashCode());
     Files.createDirectory(host.path("/opt/.nw-" + owner + "-1-1"));
     Files.createDirectory(host.path("/opt/.nw-other-1-1"));
@@ -96,7 +96,7 @@ class OverlayTest {
   }
 
   @Test
-  @DisplayName("targets are resolved as the host would, never out of ROOT")
+  @DisplayName("symlinks on the host are followed, but never out of the host root")
   void overlayThroughLinks() throws IOException {
     host.write("/usr/lib/keep", "");
     Files.createSymbolicLink(host.path("/lib"), Path.of("/usr/lib"));
@@ -116,7 +116,7 @@ class OverlayTest {
   }
 
   @Test
-  @DisplayName("links in root_dir are copied as what they point to")
+  @DisplayName("symlinks in root_dir are copied as their targets")
   void overlayOfLinks() throws IOException {
     host.write(TestHost.COPY + "/shared/f", "f");
     Files.createDirectories(host.path(ROOT_DIR + "/etc"));
@@ -130,7 +130,7 @@ class OverlayTest {
   }
 
   @Test
-  @DisplayName("a root_dir that cannot be copied changes nothing: cycle, dangling link, fifo, file")
+  @DisplayName("an invalid root_dir changes nothing: loop, dangling symlink, FIFO or plain file")
   void badOverlay() throws IOException, InterruptedException {
     host.write(ROOT_DIR + "/etc/a", "never copied");
     Path bad = host.path(ROOT_DIR + "/etc/z");
@@ -153,7 +153,7 @@ class OverlayTest {
     assertRefused(host.run("apply"), "root_dir: \"" + ROOT_DIR + "\" is not a directory");
   }
 
-  @ParameterizedTest(name = "{0} copies nothing of root_dir")
+  @ParameterizedTest(name = "{0} does not copy root_dir")
   @ValueSource(strings = {"uninstall", "uninstall-check"})
   void noOverlay(String mode) throws IOException {
     host.write(ROOT_DIR + "/etc/x", "x");
@@ -163,7 +163,7 @@ class OverlayTest {
     assertFalse(host.exists("/etc/x"));
   }
 
-  @ParameterizedTest(name = "{0} does copy root_dir")
+  @ParameterizedTest(name = "{0} copies root_dir")
   @ValueSource(strings = {"apply-check", "config", "post-interrupt-check", "upgrade"})
   void overlayInEveryOtherMode(String mode) throws IOException {
     host.write(ROOT_DIR + "/etc/x", "x");

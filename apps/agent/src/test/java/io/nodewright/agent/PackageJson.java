@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A config.json under test: package `tuning` 1.1.6 without steps. Fields can be replaced by any
-/// JSON or left out.
+/// Builds a config.json for tests, by default for package `tuning` 1.1.6 without steps. Any field
+/// can be omitted or replaced with arbitrary JSON.
 final class PackageJson {
 
   private final Map<String, String> fields = new LinkedHashMap<>();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The agent as the real program: what only a process of its own can show.
+/// Behavior that needs the agent to run as a separate process, such as signals, limits and locales.
 class ProgramTest {
 
   @TempDir Path directory;
@@ -36,7 +36,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("--version prints one line, exit 0")
+  @DisplayName("--version prints one line and exits with 0")
   void version() throws IOException, InterruptedException {
     List<String> commit = List.of("-Dnodewright.commit=0a1b2c3");
     try (AgentProcess told = AgentProcess.start(List.of(), commit, Map.of(), "--version");
@@ -47,7 +47,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("no arguments: exit 2, usage on stderr")
+  @DisplayName("without arguments, the agent prints the usage and exits with 2")
   void usage() throws IOException, InterruptedException {
     try (AgentProcess agent = AgentProcess.start(List.of(), List.of(), Map.of())) {
       Ran ran = agent.end();
@@ -59,7 +59,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("JAVA_TOOL_OPTIONS of the image does not reach a step, the package's does")
+  @DisplayName("a step inherits JAVA_TOOL_OPTIONS from the package but not from the image")
   void ownEnvironment() throws IOException, InterruptedException {
     host.script("a.sh", "echo \"options <$JAVA_TOOL_OPTIONS> <${NODEWRIGHT_AGENT_OWN_ENV-none}>\"");
     host.set("JAVA_TOOL_OPTIONS", "-Dx=1");
@@ -88,7 +88,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("SIGTERM during step 1 of 2: step 1 ends and is marked, step 2 does not start")
+  @DisplayName("after SIGTERM, the current step finishes and is recorded; the next does not start")
   void stopDuringFirst() throws IOException, InterruptedException {
     twoSteps();
     host.config(
@@ -114,7 +114,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("SIGTERM during the last step: exit by its result, history recorded")
+  @DisplayName("SIGTERM during the last step does not affect the exit code or the history")
   void stopDuringLast() throws IOException, InterruptedException {
     twoSteps();
     host.config(aPackage().steps("apply", aStep("b.sh")).steps("apply-check", aStep("a.sh")));
@@ -130,12 +130,11 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("the disk is full while marking: exit 1, no partial file")
+  @DisplayName("a full disk fails the run and leaves no partial marker")
   void diskFull() throws IOException, InterruptedException {
-    // The start of this version is recorded while the disk still has room.
+    // Let the agent write its start record while the disk still has space.
     assertEquals(0, host.run("config").exit());
-    // A limit of no bytes per file: empty files can be made, nothing can be written, as on a full
-    // disk.
+    // A file size limit of zero simulates a full disk: files can be created but not written.
     host.set("SKYHOOK_AGENT_WRITE_LOGS", "false");
     List<String> limit = List.of("bash", "-c", "trap '' XFSZ; ulimit -f 0; exec \"$@\"", "limit");
     String[] arguments = {"apply", host.root.toString(), TestHost.COPY};
@@ -156,7 +155,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("an odd time zone and language change no name and no number")
+  @DisplayName("the time zone and locale do not affect file names or numbers")
   void oddLocale() throws IOException, InterruptedException {
     host.set("TZ", "Pacific/Kiritimati").set("LANG", "ar_EG").set("LC_ALL", "POSIX");
     host.set("X_NAME", "é日");
@@ -185,10 +184,10 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("without the right to change root")
+  @DisplayName("without CAP_SYS_CHROOT, the run fails and changes nothing")
   void withoutRights() throws IOException, InterruptedException {
     Assumptions.assumeTrue(
-        Files.isExecutable(Path.of("/usr/bin/setpriv")), "needs setpriv to drop the right");
+        Files.isExecutable(Path.of("/usr/bin/setpriv")), "needs setpriv to drop the capability");
     host.env.remove("NODEWRIGHT_AGENT_ROOT_MODE");
     List<String> drop =
         List.of("setpriv", "--bounding-set=-sys_chroot", "--inh-caps=-sys_chroot", "--");
@@ -223,7 +222,7 @@ class ProgramTest {
                 .start()
                 .waitFor()
             == 0,
-        "needs the right to mount in a mount namespace of its own");
+        "needs permission to mount in a new mount namespace");
     String[] arguments = {"apply", host.root.toString(), TestHost.COPY};
     try (AgentProcess agent = AgentProcess.start(before, List.of(), host.env, arguments)) {
       return agent.end();
@@ -231,7 +230,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("the host is mounted noexec")
+  @DisplayName("a step on a noexec mount fails with permission denied")
   void noexec() throws IOException, InterruptedException {
     Ran ran = runOnMount("noexec");
 
@@ -242,7 +241,7 @@ class ProgramTest {
   }
 
   @Test
-  @DisplayName("the host is mounted read-only and the execute bit is missing")
+  @DisplayName("a step fails if it cannot be made executable on a read-only mount")
   void readOnly() throws IOException, InterruptedException {
     Files.setPosixFilePermissions(host.step("a.sh"), PosixFilePermissions.fromString("rw-r--r--"));
 

@@ -2,10 +2,10 @@ package io.nodewright.agent;
 
 import java.util.List;
 
-/// What came of one run of the agent.
+/// The exit code and output of one run of the agent.
 record Ran(int exit, String stdout, String stderr) {
 
-  /// What follows the banner on stdout: step headers and the output of steps.
+  /// The part of stdout after the banner: step headers and step output.
   String output() {
     String end = "-".repeat(20) + "\n";
     int at = stdout.lastIndexOf(end);

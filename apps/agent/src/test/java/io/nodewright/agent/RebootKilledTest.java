@@ -21,10 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A reboot and an agent that is killed around it, as real processes: whatever comes first, the
-/// host goes down exactly once (06 §11.1).
+/// Kills a real agent process at various points of a reboot interrupt. The host must always reboot
+/// exactly once.
 ///
-/// The host of these tests goes down when it was asked to: its next boot has another boot id.
+/// A reboot is simulated by changing the boot ID file.
 class RebootKilledTest {
 
   private static final String REBOOT = "{\"type\":\"node_restart\"}";
@@ -58,11 +58,11 @@ class RebootKilledTest {
   }
 
   @Test
-  @DisplayName("killed before anything was recorded: the next run asks")
+  @DisplayName("if killed before writing the marker, the next run requests the reboot")
   void beforeTheMarker() throws IOException, InterruptedException {
     host.hostProgram("reboot", "kill -TERM $$");
     Files.delete(host.path("/proc/sys/kernel/random/boot_id"));
-    fifo("/proc/sys/kernel/random/boot_id"); // the agent waits here
+    fifo("/proc/sys/kernel/random/boot_id"); // reading the FIFO blocks the agent
     try (AgentProcess agent = AgentProcess.interrupt(host, REBOOT)) {
       agent.awaitStdout("mode: interrupt");
       agent.kill();
@@ -79,14 +79,14 @@ class RebootKilledTest {
     assertEquals(List.of("reboot"), host.calls());
   }
 
-  @ParameterizedTest(name = "the agent is killed {0}: the new boot id is the proof")
+  @ParameterizedTest(name = "if the agent is killed {0}, the new boot ID proves the reboot")
   @ValueSource(strings = {"while the command runs", "after the command was accepted"})
   void killedByTheShutdown(String moment) throws IOException, InterruptedException {
     boolean during = moment.startsWith("while");
     host.hostProgram("reboot", during ? "echo going down; sleep 60" : "echo going down");
     try (AgentProcess agent = AgentProcess.interrupt(host, REBOOT)) {
       agent.awaitStdout("going down");
-      assertEquals("boot-id:boot-1\n", host.read(PENDING), "recorded before the host was asked");
+      assertEquals("boot-id:boot-1\n", host.read(PENDING), "recorded before the reboot request");
       agent.kill();
       assertEquals(137, agent.end().exit());
     }
@@ -99,7 +99,7 @@ class RebootKilledTest {
   }
 
   @Test
-  @DisplayName("asked, killed, started again before the host is down: it goes down once")
+  @DisplayName("restarting the agent before the host is down does not cause a second reboot")
   void startedAgainTooEarly() throws IOException, InterruptedException {
     host.hostProgram("reboot", "echo going down; sleep 60");
     for (int start = 0; start < 2; start++) {
@@ -109,7 +109,7 @@ class RebootKilledTest {
         agent.end();
       }
     }
-    // A third one finds the marker and is killed before it can ask.
+    // A third run finds the marker and is killed before it can request the reboot.
     Files.delete(host.path("/proc/sys/kernel/random/boot_id"));
     fifo("/proc/sys/kernel/random/boot_id");
     try (AgentProcess agent = AgentProcess.interrupt(host, REBOOT)) {
@@ -126,7 +126,7 @@ class RebootKilledTest {
   }
 
   @Test
-  @DisplayName("a stop signal while the host is going down: exit 1 at once, the marker stays")
+  @DisplayName("SIGTERM during the host's shutdown fails the run at once and keeps the marker")
   void stopSignalWhileGoingDown() throws IOException, InterruptedException {
     host.hostProgram("reboot", "echo going down");
     long began = System.nanoTime();
@@ -165,8 +165,8 @@ class RebootKilledTest {
     killUntilDone(new Random(1000L + seed));
   }
 
-  /// Starts the agent as the kubelet would, kills it after up to a second, and takes the host down
-  /// when it was asked to, which ends the agent too.
+  /// Restarts the agent as the kubelet would, killing it each time within a second. Simulates a
+  /// reboot whenever the agent has requested one.
   private void killUntilDone(Random random) throws IOException, InterruptedException {
     host.hostProgram("reboot", random.nextBoolean() ? "sleep 60" : "");
     for (int start = 0; start < 4 && !host.exists(COMPLETE); start++) {

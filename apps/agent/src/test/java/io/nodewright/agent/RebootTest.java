@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Reboots: what is asked, recorded and believed (06 §11.1, 04 §11). The host's `reboot` is a
-/// stand-in; its kernel's boot id is a file.
+/// Requesting, recording and verifying reboots. The host's `reboot` is a stub, and its boot ID is a
+/// plain file.
 class RebootTest {
 
   private static final String REBOOT = "{\"type\":\"node_restart\"}";
@@ -36,7 +36,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("the shutdown ends the command: exit 0, the pending marker holds boot id A")
+  @DisplayName("if shutdown terminates the command, the run succeeds and records the boot ID")
   void asked() throws IOException {
     Ran ran = host.interrupt(REBOOT);
 
@@ -46,7 +46,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("then boot id B: exit 0, complete, nothing asked for")
+  @DisplayName("a changed boot ID completes the interrupt without another reboot")
   void proven() throws IOException {
     host.interrupt(REBOOT);
     host.bootId("B");
@@ -57,7 +57,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("then again, whatever the boot id, even if there is none: nothing is run")
+  @DisplayName("a completed reboot is never repeated, whatever the boot ID")
   void onceAndForAll() throws IOException {
     host.interrupt(REBOOT);
     host.bootId("B").interrupt(REBOOT);
@@ -73,7 +73,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("the same boot id: the host is asked again")
+  @DisplayName("an unchanged boot ID requests the reboot again")
   void askedAgain() throws IOException {
     host.write(PENDING, "boot-id:A\n");
 
@@ -83,7 +83,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("accepted, but the host stays up: exit 1 after 10 s, not before")
+  @DisplayName("the run fails if the host is still up 10 s after accepting the reboot")
   void acceptedWithoutEffect() throws IOException {
     host.hostProgram("reboot", "");
     long began = System.nanoTime();
@@ -105,12 +105,12 @@ class RebootTest {
 
   static Stream<Arguments> failures() {
     return Stream.of(
-        arguments("reboot returns 1", "exit 1", "exit_code=\"1\""),
+        arguments("reboot exits with 1", "exit 1", "exit_code=\"1\""),
         arguments("another signal", "kill -KILL $$", "signal=\"SIGKILL\""),
-        arguments("143 is no signal", "exit 143", "exit_code=\"143\""));
+        arguments("exit code 143 is not SIGTERM", "exit 143", "exit_code=\"143\""));
   }
 
-  @ParameterizedTest(name = "{0}: exit 1, pending stays, the next run tries again")
+  @ParameterizedTest(name = "{0}: the run fails, keeps the pending marker, and the next run retries")
   @MethodSource("failures")
   void refused(String rule, String body, String named) throws IOException {
     host.hostProgram("reboot", body);
@@ -129,7 +129,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("reboot is not on the host: exit 1, pending stays")
+  @DisplayName("if the host has no reboot command, the run fails and keeps the pending marker")
   void notOnTheHost() throws IOException {
     Files.delete(host.path("/usr/bin/reboot"));
 
@@ -142,7 +142,7 @@ class RebootTest {
     assertEquals("boot-id:A\n", host.read(PENDING));
   }
 
-  @ParameterizedTest(name = "a pending marker that reads \"{0}\": warned, replaced, rebooted")
+  @ParameterizedTest(name = "an invalid pending marker \"{0}\" is replaced with a warning")
   @MethodSource("unreadable")
   void unreadableMarker(String content) throws IOException {
     host.write(PENDING, content);
@@ -161,7 +161,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("a complete marker of 6.x: skipped")
+  @DisplayName("a completion marker from the 6.x agent skips the reboot")
   void completeBySix() throws IOException {
     host.write(COMPLETE, "2026-01-01 00:00:00.123456");
 
@@ -170,7 +170,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("the boot id cannot be read or is empty: nothing run, no marker")
+  @DisplayName("a missing or empty boot ID fails the run before any command or marker")
   void noBootId() throws IOException {
     host.bootId("");
     Ran empty = host.interrupt(REBOOT);
@@ -187,7 +187,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("no log can be kept: no reboot, and no marker that claims one")
+  @DisplayName("if the log cannot be created, there is no reboot and no pending marker")
   void noLog() throws IOException {
     host.write("/var/log", "a file");
 
@@ -202,7 +202,7 @@ class RebootTest {
   }
 
   @Test
-  @DisplayName("no log can be kept, but an earlier run has asked: its marker stays")
+  @DisplayName("if the log cannot be created, an earlier run's pending marker is kept")
   void noLogAfterAnEarlierRun() throws IOException {
     host.write(PENDING, "boot-id:A\n");
     host.write("/var/log", "a file");

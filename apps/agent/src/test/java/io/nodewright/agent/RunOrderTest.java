@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The order of a run, of its steps and of what they leave (06 §5).
+/// The order of steps and checks, and the files that a run writes.
 class RunOrderTest {
 
   private static final String FLAGS = TestHost.STATE + "/flags";
@@ -59,7 +59,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("the second of three steps fails: first marked, third not run")
+  @DisplayName("a failed step stops the run, and only earlier steps have markers")
   void secondStepFails() throws IOException {
     host.script("b.sh", "echo work b; exit 1");
 
@@ -73,7 +73,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("run again, the first is skipped and the second run")
+  @DisplayName("a retry resumes at the failed step")
   void runAgain() throws IOException {
     host.script("b.sh", "exit 1");
     host.run("apply");
@@ -83,7 +83,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("one of three checks fails: all run, the results are written, no history")
+  @DisplayName("after a failed check, the others still run and the history is not updated")
   void secondCheckFails() throws IOException {
     host.script("b_check.sh", "echo check b; exit 1");
 
@@ -100,7 +100,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("two of three checks fail: one ERROR line, the other is a warning")
+  @DisplayName("the first failed check is logged as an error, later ones as warnings")
   void twoChecksFail() throws IOException {
     host.script("a_check.sh", "exit 7").script("b_check.sh", "exit 8");
 
@@ -115,7 +115,7 @@ class RunOrderTest {
     return Stream.of(
         arguments("no interpreter", aStep("b_check.sh"), "#!/no/such\n"),
         arguments(
-            "a missing variable", aStep("b_check.sh").arguments("env:NOPE"), "#!/bin/bash\n"));
+            "a missing environment variable", aStep("b_check.sh").arguments("env:NOPE"), "#!/bin/bash\n"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -133,7 +133,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("an older _ALL_CHECKED goes when a check fails, and comes with success")
+  @DisplayName("_ALL_CHECKED is removed when a check fails and written when all pass")
   void allChecked() throws IOException {
     host.write(FLAGS + "/apply-check_ALL_CHECKED", "");
     host.script("b_check.sh", "exit 1");
@@ -146,7 +146,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("a package with config steps only: apply and its check are no-ops, history records")
+  @DisplayName("without apply steps, apply and its check only record the version")
   void configOnly() throws IOException {
     host.config(
         aPackage().steps("config", aStep("a.sh")).steps("config-check", aStep("a_check.sh")));
@@ -163,7 +163,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("checks run though the work was skipped")
+  @DisplayName("checks run even if the steps were skipped")
   void checksAlwaysRun() {
     host.run("apply");
     assertEquals(List.of(), printed(host.run("apply")));
@@ -173,7 +173,7 @@ class RunOrderTest {
     assertEquals(all, printed(host.run("apply-check")));
   }
 
-  @ParameterizedTest(name = "START is written, empty: {0}")
+  @ParameterizedTest(name = "{0} writes an empty START file")
   @ValueSource(
       strings = {
         "uninstall",
@@ -194,7 +194,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("two packages in parallel: each exits by its own checks, shared files are whole")
+  @DisplayName("parallel packages keep their own results and do not corrupt shared files")
   void inParallel() throws IOException, ExecutionException, InterruptedException {
     TestHost other = new TestHost(directory, "/var/lib/skyhook/demo/other-1.0.0-u-3");
     other.set("SKYHOOK_RESOURCE_ID", "demo-u-3_other_1.0.0");
@@ -222,7 +222,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("a stop signal before the run: nothing is done")
+  @DisplayName("a stop signal before the run leaves the host unchanged")
   void stoppedBefore() throws IOException {
     List<String> before = host.everything();
     host.stop.raise();
@@ -235,7 +235,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("a failed step: one ERROR line with stage, step, code and log, also for the kubelet")
+  @DisplayName("the ERROR line and termination log name the stage, step, exit code and log")
   void failedStep() throws IOException {
     Files.writeString(host.container.terminationLog(), "x".repeat(5000));
     host.script("b.sh", "exit 9");
@@ -254,7 +254,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("the termination log gets 4096 bytes at most, cut between characters")
+  @DisplayName("the termination log is truncated to 4096 bytes at a character boundary")
   void longCause() throws IOException {
     Files.createFile(host.container.terminationLog());
     host.config(anApplyPackage().with("modes", "{\"" + "é".repeat(4000) + "\": []}"));
@@ -267,7 +267,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("without a termination log none is made")
+  @DisplayName("the termination log is not created if it does not exist")
   void noTerminationLog() throws IOException {
     host.script("a.sh", "exit 1");
     host.run("apply");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Sample packages through their modes, on a host whose root is really changed into (06 §21).
+/// Runs the sample packages through their modes in a real chroot.
 class SamplesTest {
 
   private static final long MOST_SHOWN = 4096;
@@ -43,16 +43,16 @@ class SamplesTest {
   @BeforeEach
   void aHost() throws IOException, InterruptedException {
     Assumptions.assumeTrue(
-        Capabilities.mayChangeRoot(), "needs the right to change root: run the tests as root");
+        Capabilities.mayChangeRoot(), "needs CAP_SYS_CHROOT: run the tests as root");
     host = changingRoot(new TestHost(directory, COPY));
     Files.createDirectories(host.path("/proc"));
     Files.createSymbolicLink(host.path("/dev/fd"), Path.of("/proc/self/fd"));
     Assumptions.assumeTrue(
         new ProcessBuilder(withProc("true")).start().waitFor() == 0,
-        "needs the right to mount proc in a mount namespace of its own");
+        "needs permission to mount proc in a new mount namespace");
   }
 
-  /// Gives the host what it needs to be changed into.
+  /// Installs the programs that the host needs for a chroot.
   TestHost changingRoot(TestHost bare) throws IOException, InterruptedException {
     return bare.changingRoot();
   }
@@ -95,7 +95,7 @@ class SamplesTest {
   }
 
   @Test
-  @DisplayName("motd: the file appears, follows the key, is gone; a second apply is skipped")
+  @DisplayName("motd writes, updates and removes its file, and skips a second apply")
   void motd() throws IOException, InterruptedException {
     install("motd", "hello", "1.0.0");
     host.write(COPY + "/configmaps/message", "Welcome.");
@@ -119,7 +119,7 @@ class SamplesTest {
   }
 
   @Test
-  @DisplayName("sysctl-lite: the old file goes, the new one comes, code 3 is accepted")
+  @DisplayName("sysctl-lite replaces its old file on upgrade and accepts exit code 3")
   void sysctlLite() throws IOException, InterruptedException {
     install("sysctl-lite", "tune", "2.0.0");
     host.write(COPY + "/configmaps/sysctl.conf", "no.such_key = 1\n");
@@ -141,11 +141,11 @@ class SamplesTest {
     assertFalse(host.exists("/etc/sysctl.d/90-nodewright-tune.conf"));
   }
 
-  /// What a package is tried with.
+  /// A sample package and the inputs for testing its lifecycle.
   ///
-  /// @param config of the first apply, by key
-  /// @param changed what is otherwise after a config change; empty where the package takes none
-  /// @param there files of the host from before, by path, that the package replaces or is beside
+  /// @param config the ConfigMap entries for the first apply
+  /// @param changed the entries that a config update changes; empty if the package has no config
+  /// @param there files that already exist on the host, by path
   record Life(
       String name,
       String version,
@@ -159,7 +159,7 @@ class SamplesTest {
     }
   }
 
-  static Stream<Life> lives() {
+  static Stream<Life> lifecycles() {
     return Stream.of(
         new Life(
             "systemd-dropin",
@@ -194,8 +194,8 @@ class SamplesTest {
   }
 
   @ParameterizedTest(
-      name = "{0}: applied twice, changed, upgraded and uninstalled, all is as before")
-  @MethodSource("lives")
+      name = "{0}: an uninstall restores the host after apply, config and upgrade")
+  @MethodSource("lifecycles")
   void life(Life life) throws IOException, InterruptedException {
     for (Map.Entry<String, String> file : life.there().entrySet()) {
       host.write(file.getKey(), file.getValue());
@@ -224,7 +224,7 @@ class SamplesTest {
     passes("upgrade-check");
 
     for (String key : life.config().keySet()) {
-      Files.delete(host.path(COPY + "/configmaps/" + key)); // an uninstall needs none
+      Files.delete(host.path(COPY + "/configmaps/" + key)); // uninstall must work without it
     }
     passes("uninstall");
     passes("uninstall-check");
@@ -246,8 +246,8 @@ class SamplesTest {
     }
   }
 
-  /// What is on the host beside what the agent keeps: kind, rights, content, and when it was
-  /// written.
+  /// The permissions, modification time and content of each host file, except the agent's state and
+  /// logs.
   private SortedMap<String, String> tree() throws IOException {
     List<Path> own =
         Stream.of("/proc", "/dev", TestHost.STATE, TestHost.LOGS).map(host::path).toList();
@@ -279,7 +279,7 @@ class SamplesTest {
   }
 
   @Test
-  @DisplayName("a key taken out of the configMap: an error naming it")
+  @DisplayName("a key that was removed from the ConfigMap is named in the error")
   void keyRemoved() throws IOException, InterruptedException {
     install("motd", "hello", "1.0.0");
     host.write(COPY + "/configmaps/message", "Welcome.");

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The agent's settings and the environment of steps (06 §3).
+/// The agent's settings and the environment of steps.
 class SettingsTest {
 
   @TempDir Path directory;
@@ -31,15 +31,15 @@ class SettingsTest {
     String form = "is not <id>_<package>_<version>";
     return Stream.of(
         arguments("missing", "", form),
-        arguments("no part but one", "a", form),
+        arguments("only one part", "a", form),
         arguments("two parts", "a_b", form),
         arguments("empty id", "_p_1", form),
         arguments("empty package", "a__1", form),
         arguments("empty version", "a_p_", form),
         arguments(
-            "a package that climbs", "a_../x_1", "package \"../x\" is not a single path component"),
+            "a package with ..", "a_../x_1", "package \"../x\" is not a single path component"),
         arguments(
-            "a version that climbs", "a_p_..", "version \"..\" is not a single path component"));
+            "a version of ..", "a_p_..", "version \"..\" is not a single path component"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -61,7 +61,7 @@ class SettingsTest {
   }
 
   @Test
-  @DisplayName("a resource id that is not set at all is refused in every mode")
+  @DisplayName("an unset resource ID is rejected, even for an interrupt")
   void noResourceId() throws IOException {
     TestHost host = new TestHost(directory);
     host.env.remove("SKYHOOK_RESOURCE_ID");
@@ -75,7 +75,7 @@ class SettingsTest {
   }
 
   @Test
-  @DisplayName("the operator's resource id has exactly three parts, the generation numeric")
+  @DisplayName("the operator's resource ID has three parts and a numeric generation")
   void operatorsResourceId() throws AgentFailure {
     ResourceId id = ResourceId.parse("bind-mount-5f3c9d2a-12_scratch-disk_0.1.0");
 
@@ -86,7 +86,7 @@ class SettingsTest {
   }
 
   @Test
-  @DisplayName("a value that is no boolean is false, with a warning")
+  @DisplayName("an invalid boolean is treated as false, with a warning")
   void notBoolean() throws IOException {
     TestHost host = new TestHost(directory);
     host.script("a.sh", "true").script("a_check.sh", "true").config(PackageJson.anApplyPackage());
@@ -106,9 +106,9 @@ class SettingsTest {
 
   static Stream<Arguments> climbing() {
     return Stream.of(
-        arguments("a state root that climbs", "SKYHOOK_ROOT_DIR", "../../x"),
-        arguments("a state root that goes down and climbs", "SKYHOOK_ROOT_DIR", "/a/../../x"),
-        arguments("a log root that climbs", "SKYHOOK_LOG_DIR", "/../x"));
+        arguments("a relative state directory escapes the host root", "SKYHOOK_ROOT_DIR", "../../x"),
+        arguments("an absolute state directory escapes the host root", "SKYHOOK_ROOT_DIR", "/a/../../x"),
+        arguments("the log directory escapes the host root", "SKYHOOK_LOG_DIR", "/../x"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -138,47 +138,47 @@ class SettingsTest {
             "LC_ALL",
             "C.UTF-8");
     return Stream.of(
-        arguments("set by the image: absent", image, Map.of(), "JAVA_TOOL_OPTIONS", ""),
-        arguments("any marked value: absent", image, Map.of(), "LC_ALL", ""),
+        arguments("a JVM variable set by the image is removed", image, Map.of(), "JAVA_TOOL_OPTIONS", ""),
+        arguments("any variable that the image lists is removed", image, Map.of(), "LC_ALL", ""),
         arguments(
-            "set by package env: present",
+            "a variable that the package overrides is kept",
             image,
             Map.of("JAVA_TOOL_OPTIONS", "-Xmx1g"),
             "JAVA_TOOL_OPTIONS",
             "-Xmx1g"),
         arguments(
-            "set by package env, unmarked: present",
+            "a JVM variable that only the package sets is kept",
             image,
             Map.of("CLASSPATH", "/x"),
             "CLASSPATH",
             "/x"),
         arguments(
-            "without a list of marks: absent",
+            "without the image's list, JAVA_HOME is removed",
             Map.of("JAVA_HOME", "/j"),
             Map.of(),
             "JAVA_HOME",
             ""),
         arguments(
-            "the flags of Java's own cache without a list of marks: absent",
+            "without the image's list, JDK_AOT_VM_OPTIONS is removed",
             Map.of("JDK_AOT_VM_OPTIONS", "-Xmx1g"),
             Map.of(),
             "JDK_AOT_VM_OPTIONS",
             ""),
-        arguments("the marks themselves: absent", image, Map.of(), "NODEWRIGHT_AGENT_OWN_ENV", ""),
+        arguments("the image's list itself is removed", image, Map.of(), "NODEWRIGHT_AGENT_OWN_ENV", ""),
         arguments(
-            "PATH without the product's directories",
+            "the JVM's directories are removed from PATH",
             Map.of("PATH", "/opt/java/bin:/usr/bin:/opt/java"),
             Map.of(),
             "PATH",
             "/usr/bin"),
         arguments(
-            "PATH with nothing left",
+            "an emptied PATH gets the default",
             Map.of("PATH", "/opt/java/bin"),
             Map.of(),
             "PATH",
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"),
         arguments(
-            "a neighbour of the product's directory stays in PATH",
+            "a directory that only shares a prefix with the JVM's stays in PATH",
             Map.of("PATH", "/opt/java-tools"),
             Map.of(),
             "PATH",

@@ -4,9 +4,8 @@ import io.nodewright.agent.json.JsonText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// A step of a config.json under test: by default on host, code 0, no arguments, skipped once done.
-/// Fields can be replaced by any JSON or left out, so that broken manifests are written as easily
-/// as good ones.
+/// Builds a config.json step for tests. By default it runs on the host, accepts exit code 0 and has
+/// no arguments. Any field can be omitted or replaced with arbitrary JSON.
 final class StepJson {
 
   private final Map<String, String> fields = new LinkedHashMap<>();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// How a step ends, or why it could not begin (06 §6.2, §14 B35 to B40).
+/// Step exit codes, signals and failures to start.
 class StepResultTest {
   @TempDir Path directory;
   private TestHost host;
@@ -44,12 +44,12 @@ class StepResultTest {
 
   static Stream<Arguments> results() {
     return Stream.of(
-        arguments("code 3 of 0, 3", "0, 3", "exit 3", 0, ""),
-        arguments("code 77 of 0, 1", "0, 1", "exit 77", 1, "exit_code=\"77\""),
-        arguments("SIGTERM though 143 is listed", "143", "kill -TERM $$", 1, "signal=\"SIGTERM\""),
-        arguments("SIGKILL though 137 is listed", "137", "kill -KILL $$", 1, "signal=\"SIGKILL\""),
-        arguments("exit 143 when listed", "143", "exit 143", 0, ""),
-        arguments("code 0 when not listed", "3", "exit 0", 1, "exit_code=\"0\""));
+        arguments("exit code 3 succeeds when 0 and 3 are accepted", "0, 3", "exit 3", 0, ""),
+        arguments("exit code 77 fails when 0 and 1 are accepted", "0, 1", "exit 77", 1, "exit_code=\"77\""),
+        arguments("SIGTERM fails even when 143 is accepted", "143", "kill -TERM $$", 1, "signal=\"SIGTERM\""),
+        arguments("SIGKILL fails even when 137 is accepted", "137", "kill -KILL $$", 1, "signal=\"SIGKILL\""),
+        arguments("exit code 143 succeeds when it is accepted", "143", "exit 143", 0, ""),
+        arguments("exit code 0 fails when it is not accepted", "3", "exit 0", 1, "exit_code=\"0\""));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -62,7 +62,7 @@ class StepResultTest {
     assertTrue(ran.stderr().contains(named), ran.stderr());
   }
 
-  @ParameterizedTest(name = "output held open by a process left behind, logs {0}")
+  @ParameterizedTest(name = "a background process that holds stdout only causes a warning (logs: {0})")
   @ValueSource(strings = {"true", "false"})
   void heldOutput(String writeLogs) throws IOException {
     host.set("SKYHOOK_AGENT_WRITE_LOGS", writeLogs);
@@ -79,7 +79,7 @@ class StepResultTest {
   }
 
   @Test
-  @DisplayName("a process left behind with closed output is not waited for and not warned about")
+  @DisplayName("a background process with redirected output causes no wait and no warning")
   void detachedProcess() throws IOException {
     Ran ran = apply(aStep("a.sh"), "sleep 60 > /dev/null 2>&1 & echo $!");
 
@@ -90,7 +90,7 @@ class StepResultTest {
   }
 
   @Test
-  @DisplayName("stdout that nobody takes fails the step, which still runs to its end")
+  @DisplayName("a closed stdout fails the step, which still runs to completion")
   void brokenStdout() throws IOException {
     host.script("a.sh", "echo hello; touch done").config(anApplyPackage());
     OutputStream closed =
@@ -117,7 +117,7 @@ class StepResultTest {
   }
 
   @Test
-  @DisplayName("a step that is a directory, then a fifo")
+  @DisplayName("a step that is a directory or a FIFO is rejected")
   void notRegular() throws IOException, InterruptedException {
     host.config(anApplyPackage());
     Files.createDirectory(host.step("a.sh"));
@@ -129,7 +129,7 @@ class StepResultTest {
   }
 
   @Test
-  @DisplayName("a step that is a link out of COPY")
+  @DisplayName("a symlink that leaves the package directory is rejected")
   void linkOut() throws IOException {
     host.config(anApplyPackage());
     host.write("/usr/bin/outside", "#!/bin/bash\n");
@@ -141,11 +141,11 @@ class StepResultTest {
   static Stream<Arguments> notExecutable() {
     return Stream.of(
         arguments(
-            "neither script nor program",
+            "neither a script nor a binary",
             "echo no interpreter line\n",
             "cannot execute \"a.sh\": no \"#!\" line and not a program for this machine"),
         arguments(
-            "Windows line ends",
+            "Windows line endings",
             "#!/bin/bash\r\necho x\r\n",
             "interpreter \"/bin/bash\\r\" not found in the agent's container"
                 + " (file has Windows line ends)"),
@@ -154,7 +154,7 @@ class StepResultTest {
             "#! /usr/bin/python9 -u\n",
             "cannot execute \"a.sh\": interpreter \"/usr/bin/python9\" not found"),
         arguments(
-            "a program for another machine",
+            "a binary for another architecture",
             "\u007fELF\u0002\u0001\u0001" + "\0".repeat(9) + "\u0002\0\u00f3\0" + "\0".repeat(100),
             "cannot execute \"a.sh\": exec format error"));
   }

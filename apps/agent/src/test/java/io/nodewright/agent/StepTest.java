@@ -22,8 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// One step: its command, arguments, environment and result (06 §3, §6.1, §6.2). Steps run without
-/// a changed root here; what differs on a real host is in ChangedRootTest.
+/// A step's command, arguments and environment. These tests do not chroot; [ChangedRootTest] does.
 class StepTest {
 
   @TempDir Path directory;
@@ -48,7 +47,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("a step's env beats the container's")
+  @DisplayName("a step's env overrides the container's")
   void stepEnvWins() throws IOException {
     host.set("A", "c");
 
@@ -56,7 +55,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("a step's env beats the resource's env")
+  @DisplayName("a step's env overrides the NodeWright's")
   void stepEnvBeatsResourceEnv() throws IOException {
     host.set("X", "1");
 
@@ -82,7 +81,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("in prefix mode an on-host step runs with prefixed paths; markers as in chroot")
+  @DisplayName("in prefix mode, an on-host step gets prefixed paths and the usual markers")
   void prefixMode() throws IOException {
     Ran ran = apply(aStep("a.sh"), "echo $STEP_ROOT; pwd");
 
@@ -94,7 +93,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("a root mode that is neither chroot nor prefix is refused")
+  @DisplayName("a root mode other than chroot or prefix is rejected")
   void unknownRootMode() throws IOException {
     host.set("NODEWRIGHT_AGENT_ROOT_MODE", "Prefix");
 
@@ -109,7 +108,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("the working directory is COPY, led by ROOT in the container")
+  @DisplayName("a step in the container runs in the package directory below the host mount")
   void workingDirectory() throws IOException {
     assertEquals(host.root + TestHost.COPY + "\n", printed(aStep("a.sh").inContainer(), "pwd"));
   }
@@ -134,13 +133,13 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("stdin is at its end at once")
+  @DisplayName("stdin is empty")
   void emptyStdin() throws IOException {
     assertEquals("end\n", printed(aStep("a.sh"), "cat && echo end"));
   }
 
   @Test
-  @DisplayName("a step has its own process group, umask 022 and three descriptors")
+  @DisplayName("a step has its own process group, umask 022 and only the standard descriptors")
   void freshProcess() throws IOException {
     String script =
         """
@@ -157,8 +156,8 @@ class StepTest {
   static Stream<Arguments> resolvedArguments() {
     return Stream.of(
         arguments("a set but empty variable", "env:A", Map.of("A", ""), "<>"),
-        arguments("env: not at the beginning", "x-env:B", Map.of("B", "b"), "<x-env:B>"),
-        arguments("a value with blanks is one argument", "env:A", Map.of("A", "1 2 *"), "<1 2 *>"));
+        arguments("env: is only recognized as a prefix", "x-env:B", Map.of("B", "b"), "<x-env:B>"),
+        arguments("a value with spaces is one argument", "env:A", Map.of("A", "1 2 *"), "<1 2 *>"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -190,7 +189,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("an empty name is shown, and a variable of the step's own env does not count")
+  @DisplayName("an empty name and a variable from the step's own env are reported as missing")
   void missingEmptyName() throws IOException {
     StepJson step = aStep("a.sh").arguments("env:", "env:OWN").with("env", "{\"OWN\": \"x\"}");
 
@@ -200,7 +199,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("a link inside COPY is followed on the host, not in the container")
+  @DisplayName("a symlink in the package is resolved on the host, not in the container")
   void linkInside() throws IOException {
     host.script("real.sh", "echo real").config(anApplyPackage());
     Files.createSymbolicLink(host.step("a.sh"), Path.of(TestHost.COPY + "/skyhook_dir/real.sh"));
@@ -212,7 +211,7 @@ class StepTest {
   }
 
   @Test
-  @DisplayName("a secret given through env: is in no agent line, marker or history")
+  @DisplayName("a secret passed with env: never appears in logs, markers or the history")
   void secretStaysSecret() throws IOException {
     host.set("TOKEN", "s3cr3t");
     StepJson step = aStep("a.sh").arguments("env:TOKEN").with("env", "{\"P\": \"s3cr3t\"}");

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A host that is a directory, with a package copy on it, and a way to run the agent there. Healthy
-/// by default: prefix mode, package `tuning` 1.1.6 of NodeWright `demo`, no step files.
+/// A temporary directory that acts as a host with a package copy, and runs the agent on it.
+/// Defaults: prefix mode (no chroot), package `tuning` 1.1.6 of NodeWright `demo`, no step files.
 final class TestHost {
 
   static final String COPY = "/var/lib/skyhook/demo/tuning-1.1.6-u-3";
@@ -34,7 +34,7 @@ final class TestHost {
   private final Path data;
   private final String copy;
 
-  /// The directory is the test's own; the host's root is made in it.
+  /// Creates the host root inside the given temporary directory.
   TestHost(Path directory) throws IOException {
     this(directory, COPY);
   }
@@ -60,7 +60,7 @@ final class TestHost {
     env.put("NODEWRIGHT_AGENT_ROOT_MODE", "prefix");
   }
 
-  /// Root is really changed: needs rights and programs on the host.
+  /// Switches to a real chroot, which needs `CAP_SYS_CHROOT`, and installs basic programs in it.
   TestHost changingRoot() throws IOException {
     env.remove("NODEWRIGHT_AGENT_ROOT_MODE");
     HostPrograms.install(root);
@@ -93,13 +93,13 @@ final class TestHost {
     return this;
   }
 
-  /// A bash script of that body.
+  /// Writes a step as a bash script.
   TestHost script(String path, String body) throws IOException {
     writeScript(step(path), body);
     return this;
   }
 
-  /// The same in the package image that an absent COPY is filled from.
+  /// Writes a step into the package image, from which a missing package directory is populated.
   void imageScript(String path, String body) throws IOException {
     writeScript(data.resolve("skyhook_dir").resolve(path), body);
   }
@@ -124,7 +124,7 @@ final class TestHost {
     return Files.exists(path(hostPath), LinkOption.NOFOLLOW_LINKS);
   }
 
-  /// Names in a directory of the host, sorted; none if it is not there.
+  /// The sorted names in a host directory; empty if it does not exist.
   List<String> names(String hostPath) throws IOException {
     if (!exists(hostPath)) {
       return List.of();
@@ -134,7 +134,7 @@ final class TestHost {
     }
   }
 
-  /// Everything below a directory of the host with its content, to see that nothing changed.
+  /// The path and content of every file on the host, for asserting that nothing changed.
   List<String> everything() throws IOException {
     List<String> all = new ArrayList<>();
     try (Stream<Path> entries = Files.walk(root)) {
@@ -149,7 +149,7 @@ final class TestHost {
     return all;
   }
 
-  /// A stand-in for a program of the host that writes each call into `/calls`, then does that.
+  /// Installs a stub program that appends its command line to `/calls` and then runs `body`.
   TestHost hostProgram(String name, String body) throws IOException {
     boolean changesRoot = !env.containsKey("NODEWRIGHT_AGENT_ROOT_MODE");
     String calls = changesRoot ? "/calls" : path("/calls").toString();
@@ -157,7 +157,7 @@ final class TestHost {
     return this;
   }
 
-  /// The calls of stand-ins, in order.
+  /// The command lines that stub programs recorded, in order.
   List<String> calls() throws IOException {
     return exists("/calls") ? read("/calls").lines().map(String::strip).toList() : List.of();
   }
@@ -167,7 +167,6 @@ final class TestHost {
     return this;
   }
 
-  /// Runs an interrupt of that payload.
   Ran interrupt(String json) {
     return runArguments("interrupt", root.toString(), copy, base64(json));
   }

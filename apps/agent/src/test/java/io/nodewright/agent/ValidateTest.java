@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `agent validate`: a package looked over by its author (06 §17).
+/// Tests `agent validate`.
 class ValidateTest {
 
   @TempDir Path directory;
@@ -32,7 +32,7 @@ class ValidateTest {
   @BeforeEach
   void aPackageDirectory() throws IOException {
     host = new TestHost(directory);
-    host.env.clear(); // no resource id, nothing
+    host.env.clear(); // validate needs no environment
     host.script("a.sh", "echo ran").script("a_check.sh", "true").config(anApplyPackage());
   }
 
@@ -46,7 +46,7 @@ class ValidateTest {
     return host.path(TestHost.COPY).toString();
   }
 
-  @ParameterizedTest(name = "the sample {0} is valid, without a word")
+  @ParameterizedTest(name = "the sample {0} has no findings")
   @ValueSource(strings = {"motd", "sysctl-lite", "kernel-modules"})
   void samples(String name) {
     Path sample = Path.of(System.getProperty("project.root", "../.."), "samples/packages", name);
@@ -58,7 +58,7 @@ class ValidateTest {
   }
 
   static Stream<Arguments> badConfigs() {
-    return ManifestTest.allRefused("A103");
+    return ManifestTest.refused();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -81,7 +81,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("every schema error has a line of its own")
+  @DisplayName("each schema error is printed on its own line")
   void everyFinding() throws IOException {
     host.config(
         anApplyPackage()
@@ -100,7 +100,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("beside a schema error files and rules are looked at, as far as they can be known")
+  @DisplayName("files and rules are still checked after a schema error")
   void allBesideASchemaError() throws IOException {
     Files.writeString(host.step("a.sh"), "echo x\n");
     host.config(
@@ -122,7 +122,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("beside a broken rule files are looked at")
+  @DisplayName("files are still checked after a rule violation")
   void allBesideABrokenRule() throws IOException {
     Files.writeString(host.step("a.sh"), "echo x\n");
     host.config(anApplyPackage().expects("../x").steps("config", aStep("a.sh")));
@@ -137,7 +137,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("where a step has no path, the rules do not tell of what it may have meant")
+  @DisplayName("rules are skipped if a step has no path, to avoid misleading findings")
   void noPath() throws IOException {
     Files.writeString(host.step("a.sh"), "echo x\n");
     host.config(anApplyPackage().steps("apply-check", aCheck().without("path")));
@@ -151,7 +151,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("no config.json, or no such directory")
+  @DisplayName("a missing config.json or directory is an error")
   void nothingThere() throws IOException {
     Files.delete(host.path(TestHost.COPY + "/config.json"));
 
@@ -165,7 +165,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("a doubled key is an error here, and what follows is looked at all the same")
+  @DisplayName("a duplicate key is an error, and validation continues")
   void doubledKey() throws IOException {
     String json = anApplyPackage().json().replace("\"modes\"", "\"modes\": {}, \"modes\"");
     host.config(json);
@@ -186,15 +186,15 @@ class ValidateTest {
     return Stream.of(
         arguments("unknown field", anApplyPackage().with("on-host", "1"), "/on-host: unkn"),
         arguments(
-            "code out of range",
+            "an exit code out of range",
             aPackage().steps("apply", aStep("a.sh").codes("0, 256")).steps("apply-check", aCheck()),
             "/modes/apply/0/returncodes: 256 can never match"),
         arguments(
-            "no key of a configMap",
+            "an invalid ConfigMap key",
             anApplyPackage().expects("ok.conf", "sub/x"),
             "/expected_config_files/1: \"sub/x\" is not a valid ConfigMap key"),
         arguments(
-            "a beginning that no key of a configMap has",
+            "a ConfigMap key that starts with ..",
             anApplyPackage().expects("..data"),
             "/expected_config_files/0: \"..data\" is not a valid ConfigMap key"));
   }
@@ -216,7 +216,7 @@ class ValidateTest {
     return Stream.of(
         arguments("no #! line", "echo x\n", "has no \"#!\" line and is not a binary"),
         arguments("empty", "", "has no \"#!\" line and is not a binary"),
-        arguments("Windows line ends", "#!/bin/sh\r\necho\r\n", "has Windows line ends"));
+        arguments("Windows line endings", "#!/bin/sh\r\necho\r\n", "has Windows line ends"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -232,7 +232,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("a step that is a directory, or a link out of the package")
+  @DisplayName("a step that is a directory or a symlink out of the package is an error")
   void noFile() throws IOException {
     Files.delete(host.step("a.sh"));
     Files.createDirectory(host.step("a.sh"));
@@ -244,7 +244,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("a step path that no file can have: half a character")
+  @DisplayName("a step path with an unpaired surrogate is an error")
   void halfACharacter() throws IOException {
     host.config(anApplyPackage().json().replace("a.sh", "a.sh\\udc00"));
 
@@ -261,7 +261,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("an expected file that leads out of configmaps")
+  @DisplayName("an expected file outside configmaps is an error")
   void expectedFileOutside() throws IOException {
     host.config(anApplyPackage().expects("../config.json"));
 
@@ -275,7 +275,7 @@ class ValidateTest {
   }
 
   @Test
-  @DisplayName("--json: an array of level, pointer and message")
+  @DisplayName("--json prints an array of objects with level, pointer and message")
   void json() throws IOException {
     host.config(anApplyPackage().with("a\"b", "1"));
 

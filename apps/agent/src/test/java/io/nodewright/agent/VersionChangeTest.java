@@ -130,7 +130,7 @@ class VersionChangeTest {
   @Test
   void aRunThatWasKilledBeforeItRecordedItsStartLosesNothing() throws IOException {
     host.use("app", "1.0.1", "1.0.0").complete("apply");
-    // The rollback had removed one of the stale markers.
+    // Simulate a rollback that was killed after removing one of the stale markers.
     Files.delete(host.files.path(VersionedHost.FLAGS + "1.0.0/one.sh_W11fWzBd"));
 
     assertEquals(ALL, host.use("app", "1.0.0").complete("apply"));

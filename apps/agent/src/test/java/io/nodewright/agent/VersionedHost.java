@@ -59,7 +59,7 @@ final class VersionedHost {
     return steps;
   }
 
-  /// The same without the checks.
+  /// Runs a mode without its checks, and returns the steps that were not skipped.
   List<String> work(String mode) {
     Ran ran = files.run(mode);
     assertEquals(0, ran.exit(), ran.stderr());

@@ -1,5 +1,4 @@
-/// Tests of the agent. Each rule of contract 06 §20 and §14 that is built has a test whose display
-/// name begins with its id.
+/// Tests of the agent. Most run it against a temporary directory that acts as the host.
 @NullMarked
 package io.nodewright.agent;
 

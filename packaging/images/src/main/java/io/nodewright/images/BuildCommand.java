@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `images build`.
+/// The `nodewright images build` command.
 @Command(
     name = "build",
     description = "Build the images (the default command).",
@@ -91,7 +91,7 @@ final class BuildCommand implements Callable<Integer> {
       warnAboutOldJdk();
     }
     for (Program program : programs) {
-      // What is pushed as one must be of one build.
+      // Remove earlier builds, so that a multi-architecture push cannot mix builds.
       for (ImageFiles older : ImageFiles.in(settings.output(), program.name())) {
         older.remove();
       }
@@ -133,7 +133,8 @@ final class BuildCommand implements Callable<Integer> {
     return foundation;
   }
 
-  /// Java is updated quarterly, and the image inherits this JDK's flaws and time zone data.
+  /// Java is updated quarterly, and the image inherits this JDK's vulnerabilities and time zone
+  /// data.
   private void warnAboutOldJdk() {
     LocalDate released = LocalDate.parse(System.getProperty("java.version.date"));
     if (released.plusMonths(6).isBefore(LocalDate.now(ZoneOffset.UTC))) {
@@ -145,7 +146,7 @@ final class BuildCommand implements Callable<Integer> {
     }
   }
 
-  /// The commit; empty for sources that differ from it, or come without git.
+  /// The git commit; empty if there are uncommitted changes or there is no repository.
   private static String revision(Path project) {
     String git = "-C";
     try {
@@ -157,7 +158,7 @@ final class BuildCommand implements Callable<Integer> {
               .strip()
           : "";
     } catch (IOException e) {
-      return ""; // an unpacked archive of the sources
+      return ""; // for example, a source archive
     }
   }
 

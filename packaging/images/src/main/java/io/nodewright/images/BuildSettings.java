@@ -2,16 +2,15 @@ package io.nodewright.images;
 
 import java.nio.file.Path;
 
-/// What a build is asked for.
+/// The options of an image build.
 ///
-/// @param project the project's folder, with built jars
+/// @param project the project directory, with its jars already built
 /// @param output where images are written
-/// @param keep a folder for downloads and start caches, kept from one build to the next
-/// @param prefix what comes before an image's name: a registry and path, or a path
-/// @param tag the images' tag
-/// @param version what the images' labels say
-/// @param revision of the sources; empty when it is not known
-/// @param startCache whether images for computers like this one get a start cache
+/// @param keep a directory for downloads and AOT caches, reused between builds
+/// @param prefix the image name prefix: a path, optionally preceded by a registry
+/// @param version the value of the version label
+/// @param revision the git commit; empty if unknown
+/// @param startCache whether images for this machine's architecture get an AOT cache
 public record BuildSettings(
     Path project,
     Path output,
@@ -22,7 +21,7 @@ public record BuildSettings(
     String revision,
     boolean startCache) {
 
-  /// The full name of image `name`, as in `nodewright/agent:0.21.0`.
+  /// The full image reference, such as `nodewright/agent:0.21.0`.
   public String imageName(String name) {
     return "%s/%s:%s".formatted(prefix, name, tag);
   }

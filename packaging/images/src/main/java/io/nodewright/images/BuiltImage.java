@@ -5,14 +5,13 @@ import io.nodewright.oci.layer.PackedLayer;
 import java.nio.file.Path;
 import java.util.List;
 
-/// An image that was built.
+/// The outputs of an image build.
 ///
-/// @param layout the image
-/// @param archive the same as one file
-/// @param components the file that lists what it is made of
-/// @param layers the lowest first
-/// @param plainDigest the digest of the manifest that it would have without a start cache: what two
-///   builds on two computers agree on
+/// @param archive the image as a tar file
+/// @param components the SBOM file
+/// @param layers base layer first
+/// @param plainDigest the manifest digest without the AOT cache layer, which is reproducible across
+///   machines
 public record BuiltImage(
     ImageLayout layout,
     Path archive,

@@ -2,7 +2,7 @@ package io.nodewright.images;
 
 import java.nio.file.Path;
 
-/// Where what can be made again is kept.
+/// Locates the user's cache directory.
 final class Caches {
   private Caches() {}
 

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What programs stand on in images for one platform: Debian packages and a Java.
+/// The source of an image's base layers for one platform: its Debian packages and its Java runtime.
 sealed interface Foundation {
   /// Uses this machine's JDK where possible, and Debian's for other platforms or when `jdk` cannot
   /// link a runtime from its own modules, as conda-forge's cannot.
@@ -31,19 +31,17 @@ sealed interface Foundation {
             .contains("Linking from run-time image enabled");
   }
 
-  /// What it is for.
   Platform platform();
 
-  /// Lays it out in the program's root folder.
+  /// Installs the Debian packages and the Java runtime into the image's root directory.
   ///
-  /// @return the packages that it is made of
-  /// @throws IOException when something cannot be had; the text says what
+  /// @return the installed packages
   List<DebianPackage> lay(ProgramFiles files) throws IOException;
 
-  /// For computers like this one: its own Debian, and the JDK that builds.
+  /// For this machine's architecture: packages from its own apt sources, and the JDK that runs the
+  /// build.
   ///
-  /// @param keep a folder for downloads
-  /// @param jdk the JDK
+  /// @param keep the download cache directory
   record OfThisComputer(Path keep, Path jdk) implements Foundation {
     @Override
     public Platform platform() {
@@ -62,17 +60,16 @@ sealed interface Foundation {
     }
   }
 
-  /// For computers whose programs do not run here: all from one Debian, Java too.
+  /// Takes everything from Debian, including the Java runtime. Works for any architecture.
   ///
-  /// @param platform what it is for
-  /// @param mirror as for [OtherDebian]
-  /// @param keep a folder for downloads
-  /// @param jdk the JDK whose `jlink` puts that Java together
+  /// @param mirror see [OtherDebian]
+  /// @param keep the download cache directory
+  /// @param jdk the JDK whose `jlink` links the runtime
   record OfDebian(Platform platform, String mirror, Path keep, Path jdk) implements Foundation {
-    /// What Debian's Java shares with others, and other builds of Java have inside.
+    /// Debian's OpenJDK links these libraries dynamically; other builds bundle them.
     private static final List<String> JAVA_STANDS_ON = List.of("libstdc++6", "zlib1g");
 
-    /// `jlink` takes modules of its own release alone.
+    /// `jlink` only accepts modules of its own feature release.
     private static final int RELEASE = Runtime.version().feature();
 
     @Override

@@ -20,17 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Builds one image: lays it out in a folder as a container will see it, and packs that folder in
-/// layers, those that change least at the bottom.
-///
-/// @param program what runs in it
-/// @param foundation what it stands on there
-/// @param settings what is asked for
+/// Builds one image: assembles its root file system in a directory, then packs it into layers, with
+/// those that change least often at the bottom.
 record ImageBuild(Program program, Foundation foundation, BuildSettings settings) {
 
-  /// Builds it anew.
-  ///
-  /// @throws IOException when something is missing or does not work; the text says what
+  /// Builds the image, replacing any earlier output.
   BuiltImage run() throws IOException {
     Path work = Folders.empty(settings.output().resolve("work").resolve(program.name()));
     Path root = Files.createDirectories(work.resolve("root"));

@@ -7,20 +7,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Where one image is. Those for this kind of computer are right in the folder of all images,
-/// others in a folder for each platform, such as `linux-arm64`.
+/// The output paths of one image. Images for this machine's architecture are directly in the output
+/// directory; others are in a subdirectory such as `linux-arm64`.
 ///
-/// @param folder the folder for the image's platform
-/// @param name the program's name
+/// @param folder the directory for the image's platform
+/// @param name `operator` or `agent`
 record ImageFiles(Path folder, String name) {
-  /// Where a build leaves the image for `platform`.
+  /// Where a build writes the image for `platform`.
   ///
-  /// @param images the folder of all images
+  /// @param images the output directory
   static ImageFiles of(Path images, Platform platform, String name) {
     return new ImageFiles(platform.isHere() ? images : images.resolve(own(platform)), name);
   }
 
-  /// All images of `name` that builds have left in `images`, here or on another computer.
+  /// The images called `name` that exist in the output directory, for any platform.
   static List<ImageFiles> in(Path images, String name) {
     List<ImageFiles> all = new ArrayList<>(List.of(new ImageFiles(images, name)));
     Platform.ALL.forEach(each -> all.add(new ImageFiles(images.resolve(own(each)), name)));
@@ -34,17 +34,17 @@ record ImageFiles(Path folder, String name) {
     return folder.resolve(name);
   }
 
-  /// The same as one file.
+  /// The image as a tar file.
   Path archive() {
     return folder.resolve(name + ".tar");
   }
 
-  /// The list of components.
+  /// The SBOM.
   Path components() {
     return folder.resolve(name + ".cdx.json");
   }
 
-  /// Removes all three.
+  /// Deletes the layout, the archive and the SBOM.
   void remove() throws IOException {
     Folders.remove(layout());
     Files.deleteIfExists(archive());

@@ -3,7 +3,7 @@ package io.nodewright.images;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/// `nodewright images`: images without a container engine.
+/// `nodewright images`: builds and pushes images without a container engine.
 @Command(
     name = "images",
     description = "Build or push the operator and agent images.",
@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
 public final class ImagesMain {
   private ImagesMain() {}
 
-  /// The commands.
   static CommandLine commands() {
     CommandLine line = new CommandLine(new ImagesMain());
     return line.addSubcommand(new BuildCommand())
@@ -25,14 +24,12 @@ public final class ImagesMain {
             });
   }
 
-  /// Runs one command, `build` when none is named; its exit code is 0 when it did what it should.
+  /// Runs a subcommand, by default `build`, and exits with its exit code.
   public static void main(String[] arguments) {
     System.exit(run(arguments));
   }
 
-  /// As [#main], for a program that goes on.
-  ///
-  /// @return the exit code
+  /// Like [#main], but returns the exit code instead of exiting.
   public static int run(String... arguments) {
     boolean named = arguments.length > 0 && !arguments[0].startsWith("--");
     boolean help = arguments.length > 0 && arguments[0].equals("--help");

@@ -5,25 +5,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// A kind of computer that an image is for, always with Linux.
+/// The Linux platform that an image is built for.
 ///
-/// @param architecture as Go, images and Debian name it
+/// @param architecture the OCI and Debian name, such as `amd64`
 record Platform(String architecture) {
-  /// Those that images can be built for on either of them.
+  /// The supported platforms. Each can be cross-built from the other.
   static final List<Platform> ALL = List.of(new Platform("amd64"), new Platform("arm64"));
 
   private static final String SYSTEM = "linux/";
 
-  /// That of this computer.
+  /// This machine's platform.
   static Platform here() {
     return new Platform(Architecture.here());
   }
 
-  /// Reads `linux/amd64`, `linux/arm64` and `all`.
+  /// Parses `linux/amd64`, `linux/arm64` and `all`, dropping duplicates. An empty list means this
+  /// machine's platform.
   ///
-  /// @param words as they were given; none stands for this computer
-  /// @return each once
-  /// @throws IllegalArgumentException for anything else
+  /// @throws IllegalArgumentException for any other value
   static List<Platform> parse(List<String> words) {
     List<Platform> named = new ArrayList<>();
     for (String word : words) {
@@ -47,12 +46,12 @@ record Platform(String architecture) {
         "--platform: unsupported platform \"%s\"; use one of %s, or all".formatted(word, known));
   }
 
-  /// Whether programs for it run on this computer.
+  /// Whether this is this machine's platform.
   boolean isHere() {
     return equals(here());
   }
 
-  /// As `linux/arm64`.
+  /// For example, `linux/arm64`.
   @Override
   public String toString() {
     return SYSTEM + architecture;

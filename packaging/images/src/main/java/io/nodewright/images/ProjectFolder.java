@@ -2,16 +2,16 @@ package io.nodewright.images;
 
 import java.nio.file.Path;
 
-/// The project that this was built from.
+/// Locates the source checkout.
 final class ProjectFolder {
   private ProjectFolder() {}
 
-  /// Its folder: the system property `project.root`, which `./nodewright` sets.
+  /// The system property `project.root`, which `./nodewright` sets.
   static Path path() {
     return Path.of(System.getProperty("project.root", ".")).toAbsolutePath().normalize();
   }
 
-  /// Where its images are written.
+  /// The default output directory for images.
   static Path images() {
     return path().resolve("target/images");
   }

@@ -6,13 +6,12 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The version that the project's build file names.
+/// Reads the project version from the root `pom.xml`.
 final class ProjectVersion {
   private static final Pattern VERSION = Pattern.compile("<revision>([^<]+)</revision>");
 
   private ProjectVersion() {}
 
-  /// The version of the project in `folder`.
   static String of(Path folder) throws IOException {
     Path file = folder.resolve("pom.xml");
     Matcher matcher = VERSION.matcher(Files.readString(file));

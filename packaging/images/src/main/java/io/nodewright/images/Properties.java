@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Files of `KEY=value` lines, as `os-release` and a JDK's `release` are.
+/// Parses `KEY=value` files, such as `os-release` and a JDK's `release`.
 final class Properties {
   private Properties() {}
 
-  /// What `file` says, without quotes.
+  /// Reads the entries, removing double quotes from the values.
   static Map<String, String> read(Path file) throws IOException {
     Map<String, String> all = new TreeMap<>();
     for (String line : Files.readAllLines(file)) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `images push`.
+/// The `nodewright images push` command.
 @Command(
     name = "push",
     description = {
@@ -143,7 +143,7 @@ final class PushCommand implements Callable<Integer> {
             upload.push().uploads());
   }
 
-  /// Some registries refuse artifacts that are not images.
+  /// A failure is only a warning, because some registries reject artifacts that are not images.
   private void attachSbom(Upload upload, ImageLayout image) {
     Path sbom = image.folder().resolveSibling(upload.name() + ".cdx.json");
     try {

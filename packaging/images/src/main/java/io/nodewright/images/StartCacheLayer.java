@@ -13,16 +13,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/// The start cache as an image's last layer, of its own because no two trainings leave the same
-/// bytes. A cache that was made for the same layers and flags is taken again, so that a second
-/// build gives the same image.
+/// Builds the top layer of an image, which holds the AOT cache. It is a separate layer because
+/// training is not reproducible. A cache is reused for the same lower layers and JVM flags, so a
+/// rebuild gives the same image.
 ///
-/// @param keep where caches are kept
-/// @param files the program, laid out
-/// @param work for what is made on the way
+/// @param keep the directory in which AOT caches are kept between builds
+/// @param work a scratch directory
 record StartCacheLayer(Path keep, ProgramFiles files, Path work) {
 
-  /// The layer above `below`.
+  /// Builds the layer for the given lower layers.
   PackedLayer of(List<PackedLayer> below) throws IOException {
     Path kept = kept(below);
     if (!Files.exists(kept)) {

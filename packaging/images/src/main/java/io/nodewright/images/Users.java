@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Who there is in a container. No package is configured, so nobody else writes these files.
+/// Writes the image's user and group files. Debian's maintainer scripts, which would normally
+/// create them, are not run.
 final class Users {
   private Users() {}
 
-  /// Root, nobody, and the one that programs run as which need no rights.
+  /// Defines `root`, `nobody` and the unprivileged user `nodewright`.
   static void write(Path root) throws IOException {
     Path etc = Files.createDirectories(root.resolve("etc"));
     Files.writeString(

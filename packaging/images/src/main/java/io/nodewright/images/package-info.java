@@ -1,5 +1,5 @@
-/// `nodewright images`: builds the images of operator and agent without a container engine, so that
-/// equal sources, packages and JDK give equal images, and pushes them to a registry.
+/// `nodewright images`: builds the operator and agent images without a container engine, and pushes
+/// them to a registry. The same sources, packages and JDK produce the same images.
 @NullMarked
 package io.nodewright.images;
 

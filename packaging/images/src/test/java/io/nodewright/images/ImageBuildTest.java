@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The whole way of the agent's image, from packages and jars.
+/// Builds the agent's image from real Debian packages and jars.
 @Tag("sandbox")
 class ImageBuildTest {
   private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
@@ -27,7 +27,7 @@ class ImageBuildTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("two builds without start caches have one digest, and one list of components")
+  @DisplayName("two builds without an AOT cache have the same digest and SBOM")
   void reproducible() throws IOException {
     String version = ProjectVersion.of(PROJECT);
     assumeTrue(
@@ -47,7 +47,7 @@ class ImageBuildTest {
       assertTrue(components.contains(expected), expected);
     }
     assertReadsNonAsciiNames(one);
-    assertFalse(Files.exists(folder.resolve("one/work/agent")), "nothing is left of the work");
+    assertFalse(Files.exists(folder.resolve("one/work/agent")), "the scratch directory is removed");
   }
 
   /// Runs the image's entry point with variables that a package may set.

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The agent's image for computers that this one is not.
+/// Cross-builds the agent's image for the other architecture.
 class OtherPlatformTest {
   private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
   private static final Platform OTHER =
       Platform.ALL.stream().filter(each -> !each.isHere()).findFirst().orElseThrow();
 
-  /// By architecture: the machine in an ELF header, and the name of its emulator.
+  /// The ELF `e_machine` value of each architecture.
   private static final Map<String, Integer> MACHINES = Map.of("amd64", 62, "arm64", 183);
 
   private static final Map<String, String> EMULATORS =
@@ -42,7 +42,7 @@ class OtherPlatformTest {
 
   @Test
   @Tag("sandbox")
-  @DisplayName("all programs in the image are for the platform that the image names")
+  @DisplayName("every binary in the image is for the target architecture")
   void programs() throws IOException {
     BuiltImage image = build("one");
     assertEquals(folder.resolve("one/linux-" + OTHER.architecture()), image.archive().getParent());
@@ -61,7 +61,7 @@ class OtherPlatformTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("two builds have one digest, and its agent runs a step under emulation")
+  @DisplayName("a cross-build is reproducible, and its agent runs a step under emulation")
   void runs() throws IOException {
     BuiltImage image = build("one");
     assertEquals(image.layout().manifest(), build("two").layout().manifest());
@@ -74,7 +74,7 @@ class OtherPlatformTest {
     assertTrue(said.contains("the step ran"), said);
   }
 
-  /// The agent of the image, with this computer's files around it: its root folder is not changed.
+  /// The command that runs the image's agent under QEMU, without chroot.
   private List<String> agent(Path root, String... arguments) throws IOException {
     List<String> words = new ArrayList<>();
     words.addAll(List.of("env", "NODEWRIGHT_AGENT_ROOT_MODE=prefix", "COPY_RESOLV=false"));
@@ -115,7 +115,7 @@ class OtherPlatformTest {
     return host;
   }
 
-  /// The machine that each program and library of the image is for.
+  /// The ELF `e_machine` value of every binary in the image, by path.
   private static Map<String, Integer> machines(ImageLayout image) throws IOException {
     Map<String, Integer> machines = new TreeMap<>();
     for (Path layer : image.layerFiles(OTHER.architecture())) {

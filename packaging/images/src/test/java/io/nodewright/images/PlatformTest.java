@@ -11,19 +11,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What `--platform` takes.
+/// Parsing of `--platform`.
 class PlatformTest {
   private static final Platform AMD64 = new Platform("amd64");
   private static final Platform ARM64 = new Platform("arm64");
 
   static Stream<Arguments> words() {
     return Stream.of(
-        Arguments.of("nothing is this computer", List.of(), List.of(Platform.here())),
+        Arguments.of("the default is this machine", List.of(), List.of(Platform.here())),
         Arguments.of("one", List.of("linux/arm64"), List.of(ARM64)),
         Arguments.of(
             "two, in their order", List.of("linux/arm64", "linux/amd64"), List.of(ARM64, AMD64)),
         Arguments.of("all", List.of("all"), List.of(AMD64, ARM64)),
-        Arguments.of("each once", List.of("linux/arm64", "all"), List.of(ARM64, AMD64)));
+        Arguments.of("duplicates are dropped", List.of("linux/arm64", "all"), List.of(ARM64, AMD64)));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -33,7 +33,7 @@ class PlatformTest {
   }
 
   @Test
-  @DisplayName("what cannot be built for is refused, with what can")
+  @DisplayName("an unsupported platform is rejected with a list of the supported ones")
   void refuses() {
     var refused =
         assertThrows(

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Which images are pushed together.
+/// Tests `nodewright images push`.
 class PushCommandTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("images for this computer and for others are found in one folder")
+  @DisplayName("native and cross-built images are found in one output directory")
   void found() throws IOException {
     for (Platform platform : Platform.ALL) {
       image(ImageFiles.of(folder, platform, "agent"), platform);
@@ -37,7 +37,7 @@ class PushCommandTest {
   }
 
   @Test
-  @DisplayName("two images for one platform are refused before anything is pushed")
+  @DisplayName("two images for one platform are rejected before anything is pushed")
   void twice() throws IOException {
     Platform arm = new Platform("arm64");
     ImageLayout one = image(new ImageFiles(folder.resolve("one"), "agent"), arm);

@@ -1,6 +1,6 @@
-/// Container images as files: [layers][io.nodewright.oci.layer] of folders, equal bytes from equal
-/// files; [layouts and archives][io.nodewright.oci.image]; and their way to a
-/// [registry][io.nodewright.oci.registry].
+/// Container images without a container engine: reproducible [layers][io.nodewright.oci.layer],
+/// [layouts and archives][io.nodewright.oci.image], and a [registry
+/// client][io.nodewright.oci.registry].
 @NullMarked
 package io.nodewright.oci;
 

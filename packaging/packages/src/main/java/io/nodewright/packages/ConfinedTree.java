@@ -7,8 +7,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// Writes below a directory without following symlinks. Links in a package, an image or a trial
-/// host refer to another root, so following one would change the author's own files.
+/// Writes below a directory without following symlinks. Symlinks in a package, an image or a test
+/// host are meant for another root, so following one could change the user's own files.
 public record ConfinedTree(Path root) {
 
   private static final int UMASK = 022;

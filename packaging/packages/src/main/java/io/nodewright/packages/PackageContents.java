@@ -46,7 +46,7 @@ public record PackageContents(Path folder) {
     return paths;
   }
 
-  /// Says what happens to each top-level entry that the package format does not define.
+  /// User-facing notes on whether each non-standard top-level entry is included or skipped.
   public List<String> notes() throws IOException {
     List<String> notes = new ArrayList<>();
     for (String name : topLevel()) {
@@ -86,7 +86,8 @@ public record PackageContents(Path folder) {
     return name;
   }
 
-  /// Recognizes the output of an earlier build. Its archives start with the marker's tar header.
+  /// Recognizes the output of an earlier build: a layout directory, or a tar archive whose first
+  /// entry is `oci-layout`.
   private static boolean isImage(Path path) throws IOException {
     if (!Files.isRegularFile(path)) {
       return Files.exists(path.resolve(LAYOUT_MARKER));

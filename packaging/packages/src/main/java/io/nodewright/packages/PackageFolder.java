@@ -12,10 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/// A package as it lies in a folder, fit to run.
-///
-/// @param folder the one with its config.json
-/// @param config what that says
+/// A package directory with a valid config.json.
 public record PackageFolder(Path folder, PackageConfig config) {
 
   /// The files that belong to the package.
@@ -30,20 +27,19 @@ public record PackageFolder(Path folder, PackageConfig config) {
         : Objects.requireNonNullElse(path.getParent(), Path.of("."));
   }
 
-  /// The same manifest with the files of another directory.
+  /// The same config with the files of another directory.
   public PackageFolder withFolder(Path other) {
     return new PackageFolder(other, config);
   }
 
-  /// The package's version.
   public String version() {
     return config.version();
   }
 
-  /// Reads one.
+  /// Reads and validates a package.
   ///
-  /// @param path the folder, or its config.json
-  /// @throws IOException when it is no package that could run; the text says why
+  /// @param path the package directory or its config.json
+  /// @throws IOException if config.json is missing or invalid
   public static PackageFolder read(Path path) throws IOException {
     Path config = Files.isDirectory(path) ? path.resolve("config.json") : path;
     Path folder = directoryOf(path);

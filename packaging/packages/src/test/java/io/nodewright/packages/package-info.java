@@ -1,4 +1,4 @@
-/// The module's tests.
+/// Tests of the package authoring tools.
 @NullMarked
 package io.nodewright.packages;
 

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// What a start of the agent costs until the first output of its first step: as a plain JVM, with
-/// an ahead-of-time cache, and so from a Java of nothing but `java.base`.
+/// Measures the agent's startup, up to the first output of its first step, in three configurations:
+/// a plain JVM, with an AOT cache, and with an AOT cache on a `java.base`-only runtime.
 @Command(
     name = "agent",
     description = "Measure the agent's CPU time, wall time and memory up to a step's first output.",
@@ -57,7 +57,7 @@ final class AgentBench implements Callable<Integer> {
 
   private void measure(String what, AgentStart start, Path java, List<String> flags)
       throws IOException, InterruptedException {
-    start.once(java, flags); // fills the file system's cache
+    start.once(java, flags); // warms the page cache
     List<AgentStart.Cost> costs = new ArrayList<>();
     for (int run = 0; run < runs; run++) {
       costs.add(start.once(java, flags));

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Starts the agent of this build on a host that is an empty folder, with a package of one step.
-/// The step writes a line and waits, so that the agent can be looked at in that moment.
+/// Starts this build's agent with a one-step package. The step prints a line and blocks, so that
+/// the agent's resource usage can be read at that point.
 ///
-/// @param host the folder
+/// @param host the directory that acts as the host
 record AgentStart(Path host) {
 
   private static final String MAIN = "io.nodewright.agent.AgentMain";
@@ -30,7 +30,7 @@ record AgentStart(Path host) {
           + "\"expected_config_files\":[],\"modes\":{\"apply\":[%s],\"apply-check\":[%s]}}"
               .formatted(STEP, STEP);
 
-  /// How the agent's JVM is started.
+  /// The JVM flags of the agent's image.
   private static final List<String> FLAGS =
       List.of(
           "-XX:+UseSerialGC",
@@ -39,13 +39,13 @@ record AgentStart(Path host) {
           "-Xmx48m",
           "--enable-native-access=ALL-UNNAMED");
 
-  /// One start, until the step's first output reaches the reader of the agent's stdout.
+  /// The cost of one start, until the step's first output is read from the agent's stdout.
   ///
-  /// @param cpuMillis the agent's own, without its children
-  /// @param residentMib the most it had resident until then, without its children
+  /// @param cpuMillis excludes child processes
+  /// @param residentMib the peak so far, excluding child processes
   record Cost(long cpuMillis, long wallMillis, long residentMib) {}
 
-  /// Makes the host.
+  /// Creates the package in the given host directory.
   static AgentStart on(Path host) throws IOException, InterruptedException {
     Path step = Files.createDirectories(host.resolve("copy/skyhook_dir")).resolve("a.sh");
     Path gate = host.resolve("gate");
@@ -56,11 +56,11 @@ record AgentStart(Path host) {
     return new AgentStart(host);
   }
 
-  /// Runs it once to its end.
+  /// Runs the agent once.
   ///
-  /// @param java the home of the Java to use
-  /// @param flags more flags of the JVM
-  /// @throws IOException when the agent does not do what it should
+  /// @param java the Java home to use
+  /// @param flags additional JVM flags
+  /// @throws IOException if the agent fails or runs no step
   Cost once(Path java, List<String> flags) throws IOException, InterruptedException {
     long began = System.nanoTime();
     Process agent = start(java, flags);
@@ -112,7 +112,7 @@ record AgentStart(Path host) {
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  /// Fields 14 and 15 of `/proc/PID/stat`, in hundredths of a second.
+  /// Adds `utime` and `stime` from `/proc/PID/stat`, which are in hundredths of a second.
   private static long cpuMillis(Process process) throws IOException {
     String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);

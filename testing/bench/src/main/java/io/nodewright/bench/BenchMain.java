@@ -4,7 +4,7 @@ import io.nodewright.bench.rollout.RolloutBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/// `nodewright bench`: the measurements by name.
+/// Entry point of `nodewright bench`, with one subcommand per benchmark.
 @Command(
     name = "bench",
     description = "Run a benchmark.",
@@ -21,7 +21,6 @@ public final class BenchMain {
 
   private BenchMain() {}
 
-  /// Runs one measurement.
   public static void main(String[] arguments) {
     if (System.getProperty("logback.configurationFile") == null) {
       System.setProperty("logback.configurationFile", "io/nodewright/sandbox/sandbox-logback.xml");

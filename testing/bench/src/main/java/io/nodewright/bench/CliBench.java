@@ -19,8 +19,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// What the plugin of `./nodewright dist` takes for a start, and for a table of many nodes. Nobody
-/// works on the nodes: they are objects of an API server, with a record of two packages each.
+/// Measures the packaged plugin's startup time and its listing of many nodes. The nodes are only
+/// API objects, without kubelets, each with a state annotation for two packages.
 @Command(
     name = "cli",
     description = "Measure the packaged plugin's startup and node listing.",
@@ -114,7 +114,7 @@ final class CliBench implements Callable<Integer> {
         .build();
   }
 
-  /// Waits until the cluster is through with having got its nodes: until runs get no faster.
+  /// Waits for the API server to recover from creating the nodes, until runs stop getting faster.
   private static void settle(CliRun measured) throws IOException, InterruptedException {
     long best = Long.MAX_VALUE;
     for (int alike = 0; alike < RUNS_ALIKE; ) {
@@ -125,7 +125,7 @@ final class CliBench implements Callable<Integer> {
   }
 
   private void measure(CliRun measured, String... words) throws IOException, InterruptedException {
-    measured.once(words); // fills the file system's cache
+    measured.once(words); // warms the page cache
     CliRun.Cost best = measured.once(words);
     long resident = best.residentMib();
     for (int run = 1; run < runs; run++) {

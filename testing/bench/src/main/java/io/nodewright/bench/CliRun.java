@@ -10,24 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Runs of the plugin as a process of its own.
-///
-/// @param program the executable
-/// @param kubeconfig of the cluster
+/// Runs the plugin as a separate process and measures its resource usage.
 record CliRun(Path program, Path kubeconfig) {
 
   private static final Duration LOOK = Duration.ofMillis(4);
 
-  /// One run.
+  /// The cost of one run. CPU and memory are sampled while it runs.
   ///
-  /// @param wallMillis from the start of the process to its end
-  /// @param cpuMillis of all of its threads
-  /// @param residentMib the most that it had resident, as far as it was looked at
+  /// @param residentMib the peak resident set size
   record Cost(long wallMillis, long cpuMillis, long residentMib) {}
 
-  /// Runs a command line to its end.
+  /// Runs the plugin with these arguments.
   ///
-  /// @throws IOException when it fails
+  /// @throws IOException if it exits with a non-zero code
   Cost once(String... words) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(List.of(words));
@@ -75,7 +70,7 @@ record CliRun(Path program, Path kubeconfig) {
           .findFirst()
           .orElse(0);
     } catch (IOException e) {
-      return 0; // it has just ended
+      return 0; // the process has just exited
     }
   }
 }

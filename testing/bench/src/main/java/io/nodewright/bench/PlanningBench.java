@@ -17,8 +17,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// How long one [PlanningPass] takes, measured by JMH in this very process: what it is started with
-/// is what is measured.
+/// Runs the [PlanningPass] benchmark with JMH. It does not fork, so this JVM's flags apply.
 @Command(
     name = "planning",
     description =
@@ -70,10 +69,10 @@ final class PlanningBench implements Callable<Integer> {
     return 0;
   }
 
-  /// What a pass took, in milliseconds: the median of all rounds.
+  /// The median duration of one planning round, in milliseconds.
   ///
-  /// @param clock by the clock, whatever else the computer did
-  /// @param processor of one core
+  /// @param clock wall time
+  /// @param processor CPU time
   private record Took(double clock, double processor) {
     static Took of(RunResult result) {
       return new Took(

@@ -44,10 +44,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/// A fleet in the middle of its rollouts: 10 NodeWrights of two packages each over all nodes, one
-/// policy of three compartments. A third of the nodes is complete, a third waits for its batch, and
-/// a third is at work, each node for one NodeWright: complete for those before, waiting for the
-/// later.
+/// A synthetic cluster in mid-rollout: 10 NodeWrights with two packages each that select all nodes,
+/// and a policy with three compartments. A third of the nodes are complete and a third are waiting.
+/// Each of the rest is in progress for one NodeWright, complete for the earlier ones and waiting
+/// for the later ones.
 final class PlanningFleet {
 
   static final int NODE_WRIGHTS = 10;
@@ -66,8 +66,9 @@ final class PlanningFleet {
   private final SortedMap<String, ConfigMapView> configMaps = new TreeMap<>();
   private final int size;
 
-  /// What nodes carry of a NodeWright.
+  /// A node's annotations for one NodeWright.
   ///
+  /// @param text the serialized state
   /// @param word the status
   private record Carried(NodeState state, String text, String word) {
     NodeRecord record() {
@@ -77,13 +78,13 @@ final class PlanningFleet {
     }
   }
 
-  /// How a node stands to a NodeWright.
+  /// A node's progress for one NodeWright.
   private enum Standing {
     COMPLETE,
     AT_WORK,
     WAITING;
 
-    /// Of a third of the nodes each; one at work is complete for those before.
+    /// A node that is in progress for one NodeWright is complete for the earlier ones.
     static Standing of(int node, int nodeWright) {
       return switch (node % 3) {
         case 0 -> COMPLETE;
@@ -109,9 +110,9 @@ final class PlanningFleet {
     settle();
   }
 
-  /// All nodes and Jobs as new objects.
+  /// A snapshot in which every node and Job is a new object.
   ///
-  /// @param restarts what tells one state from another, in each record and each Job
+  /// @param restarts stored in each node record and Job, to make successive snapshots differ
   FleetSnapshot snapshot(int restarts) {
     SortedMap<String, NodeView> nodes = new TreeMap<>();
     SortedMap<String, List<JobFacts>> jobs = new TreeMap<>();
@@ -126,7 +127,7 @@ final class PlanningFleet {
     return snapshot(nodes, jobs);
   }
 
-  /// Another snapshot of the same views, but for one node at work that is in another state.
+  /// A snapshot that reuses the objects of `seen`, except for one in-progress node and its Job.
   FleetSnapshot oneOther(FleetSnapshot seen, int restarts) {
     SortedMap<String, NodeView> nodes = new TreeMap<>(seen.nodes());
     SortedMap<String, List<JobFacts>> jobs = new TreeMap<>(seen.jobs());
@@ -136,12 +137,12 @@ final class PlanningFleet {
     return snapshot(nodes, jobs);
   }
 
-  /// Stores what a NodeWright publishes.
+  /// Sets the status of the NodeWright with index `k`.
   void store(int k, PublishedStatus status) {
     nodeWrights.put(name(k), nodeWright(k, status));
   }
 
-  /// Another snapshot of the same views.
+  /// A new snapshot that reuses the node and Job objects of `seen`.
   FleetSnapshot again(FleetSnapshot seen) {
     return snapshot(new TreeMap<>(seen.nodes()), new TreeMap<>(seen.jobs()));
   }
@@ -160,7 +161,8 @@ final class PlanningFleet {
         new TreeMap<>());
   }
 
-  /// Stores what each NodeWright publishes, so that membership and batches stand as they would.
+  /// Runs the engine a few times and stores each status, so that compartments and batches are
+  /// realistic.
   private void settle() {
     Engine engine = new Engine();
     for (int round = 0; round < 3; round++) {
@@ -198,8 +200,8 @@ final class PlanningFleet {
     return new PackageRef((which == 0 ? "base-" : "extra-") + nodeWright, "1.0.0");
   }
 
-  /// What nodes record for each NodeWright. Equal texts, and what was read from them, are the same
-  /// objects on all nodes: the reader of nodes has it so.
+  /// The possible node annotations for each NodeWright. Nodes with equal annotations share these
+  /// objects, as they do in the operator.
   private static List<Map<Standing, Carried>> records(int restarts) {
     List<Map<Standing, Carried>> records = new ArrayList<>();
     for (int k = 0; k < NODE_WRIGHTS; k++) {

@@ -21,29 +21,27 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/// One planning pass, as JMH runs it: all 10 NodeWrights of [PlanningFleet] decided, one after the
-/// other, on one thread. What is decided is not carried out, and nothing is parsed; what is
-/// published is stored before the next one.
+/// The JMH benchmark of one planning round: the engine decides all 10 NodeWrights of
+/// [PlanningFleet] in turn, on one thread. Nothing is parsed and no action is executed, but the
+/// resulting statuses are stored for the next round.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 public class PlanningPass {
 
-  /// What is new since the pass before.
+  /// How the snapshot differs from that of the previous round.
   public enum Change {
-    /// Nothing: another snapshot of the same views.
+    /// A new snapshot of the same objects.
     NONE,
-    /// One node at work is in another state.
+    /// One in-progress node has changed.
     ONE,
-    /// Every view is a new object in another state.
+    /// Every node and Job is a new, changed object.
     ALL
   }
 
-  /// How many nodes there are.
   @Param("10000")
   public int nodes;
 
-  /// What is new in each pass.
   @Param public Change change = Change.NONE;
 
   private final Engine engine = new Engine();
@@ -53,15 +51,16 @@ public class PlanningPass {
   private List<Decision> decisions = List.of();
   private int state;
 
-  /// Time of one core, whatever the computer did beside.
+  /// An auxiliary JMH counter for CPU time, which other load on the machine affects less than wall
+  /// time.
   @State(Scope.Thread)
   @AuxCounters(AuxCounters.Type.EVENTS)
   public static class Processor {
-    /// Milliseconds of a pass.
+    /// The CPU time of one round, in milliseconds.
     public double processor;
   }
 
-  /// Makes the fleet, and lets it settle.
+  /// Creates the cluster and runs a few rounds to reach a steady state.
   @Setup(Level.Trial)
   public void settle() {
     fleet = new PlanningFleet(nodes);
@@ -73,7 +72,7 @@ public class PlanningPass {
     }
   }
 
-  /// What the next pass sees.
+  /// Prepares the snapshot for the next round.
   @Setup(Level.Invocation)
   public void look() {
     seen =
@@ -84,7 +83,6 @@ public class PlanningPass {
         };
   }
 
-  /// The pass.
   @Benchmark
   public List<Decision> decide(Processor took) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
@@ -97,7 +95,7 @@ public class PlanningPass {
     return decisions;
   }
 
-  /// Stores what it publishes.
+  /// Stores the statuses that the round produced.
   @TearDown(Level.Invocation)
   public void store() {
     for (int k = 0; k < decisions.size(); k++) {

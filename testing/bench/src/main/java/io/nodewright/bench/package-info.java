@@ -1,6 +1,5 @@
-/// Measures what the documentation claims, so that anyone can measure it again. Numbers of one run
-/// are compared with each other, since computers differ; `docs/development/benchmarks.md` has those
-/// of ours.
+/// Benchmarks that reproduce the figures in the documentation. Only compare results from the same
+/// machine. Ours are in `docs/development/benchmarks.md`.
 @NullMarked
 package io.nodewright.bench;
 

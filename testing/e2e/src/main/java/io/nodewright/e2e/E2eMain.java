@@ -34,7 +34,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `nodewright e2e`: one run.
+/// Entry point of `nodewright e2e`.
 @Command(
     name = "e2e",
     description = {
@@ -87,7 +87,7 @@ public final class E2eMain implements Callable<Integer> {
 
   private E2eMain() {}
 
-  /// What may be told between the install and the uninstall, in this order.
+  /// The optional scenarios, which run in this order between the install and the uninstall.
   enum Part {
     SAMPLES,
     REBOOTS,
@@ -196,13 +196,9 @@ public final class E2eMain implements Callable<Integer> {
     return Files.createDirectories(caches.resolve("nodewright-e2e"));
   }
 
-  /// What happens in the cluster.
+  /// Installs the chart, runs the selected scenarios, uninstalls the chart and checks RBAC usage.
   ///
-  /// @param cluster where
-  /// @param project the project's folder
   /// @param release the chart and the plugin under test
-  /// @param phases tells of each
-  /// @param parts what is told of all that may be
   private record Story(
       RealCluster cluster, Path project, Distribution release, Phases phases, EnumSet<Part> parts) {
     void tell() throws Exception {
@@ -248,7 +244,7 @@ public final class E2eMain implements Callable<Integer> {
                 () -> new Authors(cluster, project.resolve("samples"), release.plugin()).run());
         case BY_HAND -> phases.run("changes by hand", () -> new ByHand(cluster).run());
         case ALERTS -> {
-          // Before the operators are stopped, which is one of the alerts' situations.
+          // Measure first, because the alert test scales the operator to zero.
           for (String line : new Measures(cluster, install).operators()) {
             System.out.println("  " + line);
           }

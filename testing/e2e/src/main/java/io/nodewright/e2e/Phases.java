@@ -4,18 +4,14 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Prints each phase of a run with the time it took.
-///
-/// @param out where to
+/// Runs each phase of the test and prints how long it took.
 record Phases(PrintStream out) {
-  /// What is done in a phase; gives a sentence of what was seen, which may be empty.
+  /// The body of a phase. Returns a one-line summary, which may be empty.
   @FunctionalInterface
   interface Work {
-    /// Does it.
     String run() throws Exception;
   }
 
-  /// Does `work`.
   void run(String name, Work work) throws Exception {
     Instant start = Instant.now();
     String seen = work.run();

@@ -1,5 +1,4 @@
-/// `nodewright e2e`: the built images and the chart on real nodes, from the install to the
-/// uninstall.
+/// `nodewright e2e`: tests the built images and the chart on real nodes, from install to uninstall.
 @NullMarked
 package io.nodewright.e2e;
 

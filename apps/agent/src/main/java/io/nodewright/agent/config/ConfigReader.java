@@ -10,15 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads the text of a config.json: version first, then that version's schema, then migration to
-/// the newest, then the rules over the document.
+/// Parses and validates config.json: reads its schema version, checks that schema, migrates the
+/// document to the latest version, then applies [ConfigRules].
 public final class ConfigReader {
 
   private ConfigReader() {}
 
-  /// A config that may run, and what else is to be said about it.
-  ///
-  /// @param warnings for the log, in the order in which they were found
+  /// A valid config, and its warnings in the order found.
   public record Result(PackageConfig config, List<Finding> warnings) {
 
     public Result {
@@ -26,10 +24,9 @@ public final class ConfigReader {
     }
   }
 
-  /// The config of that text, checked. Of a key that stands twice the last one counts.
+  /// Parses and validates a config. If a key is duplicated, the last value is used.
   ///
-  /// @param files tells which step files exist
-  /// @throws AgentFailure with every error of the first check that fails
+  /// @throws AgentFailure listing every error of the first check that fails
   public static Result read(byte[] text, StepFiles files) throws AgentFailure {
     return switch (examine(text, files)) {
       case Examined.Fit(var config, var warnings, var doubledKeys, _) -> {
@@ -43,9 +40,7 @@ public final class ConfigReader {
     };
   }
 
-  /// What that text is, with everything there is to say about it.
-  ///
-  /// @param files tells which step files exist
+  /// Like [#read], but returns all findings instead of throwing.
   public static Examined examine(byte[] text, StepFiles files) {
     Findings findings = new Findings();
     JsonDocument document;
@@ -62,7 +57,7 @@ public final class ConfigReader {
     return examine(object, files, document.doubledKeys());
   }
 
-  /// What to say about a key that stands twice.
+  /// The finding for a duplicate JSON key.
   public static Finding doubled(Finding.Level level, String pointer) {
     return new Finding(
         level, FindingCode.DUPLICATE_KEY, pointer, "duplicate key; the last value is used");
@@ -90,17 +85,16 @@ public final class ConfigReader {
         : new Examined.Refused("", findings.all(), doubledKeys, named, List.of());
   }
 
-  /// What is known of a document that is no config.
   private record Told(Findings findings, List<String> doubledKeys) {}
 
-  /// One of which nothing more can be known.
+  /// The result for a document that is too malformed for further checks.
   private static Examined unknown(String lead, Findings findings, List<String> doubledKeys) {
     return new Examined.Refused(lead, findings.all(), doubledKeys, NamedFiles.NONE, List.of());
   }
 
-  /// One that does not fit its schema. The rules are asked only about steps that are all there, for
-  /// otherwise they would miss what is but misspelt; the files that are named are looked for
-  /// anyway.
+  /// The result for a document that violates its schema. [ConfigRules] run only if every step could
+  /// be read; otherwise they would report a misspelled step or mode as missing. The referenced step
+  /// files are checked either way.
   private static Examined unfit(
       SchemaVersion version, Json.Obj document, StepFiles files, Told told) {
     NamedFiles named = version.newest() ? NamedFiles.of(document) : NamedFiles.NONE;
@@ -115,7 +109,8 @@ public final class ConfigReader {
         doesNotFit(version.name()), told.findings().all(), told.doubledKeys(), named, later.all());
   }
 
-  /// The document's version and all later ones; none, and an error, if it is not known.
+  /// The document's schema version and all later ones. If the version is missing or unknown, adds
+  /// an error and returns an empty list.
   private static List<SchemaVersion> versions(Json.Obj document, Findings findings) {
     Json version = document.fields().get("schema_version");
     if (version == null) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The rules over a document that fits its schema.
+/// Semantic checks of a config.json that conforms to its schema.
 final class ConfigRules {
 
   private static final List<Mode> WORK =
@@ -85,8 +85,8 @@ final class ConfigRules {
     }
   }
 
-  /// `a.sh` → `a_check.sh`, `a.tar.gz` → `a.tar_check.gz`, `a.` → `a_check`; dots of directories do
-  /// not count.
+  /// The conventional path of a step's check: `a.sh` → `a_check.sh`, `a.tar.gz` → `a.tar_check.gz`,
+  /// `a.` → `a_check`. Dots in directory names are ignored.
   static String checkPath(String path) {
     int base = path.lastIndexOf('/') + 1;
     int dot = path.lastIndexOf('.');
@@ -97,7 +97,7 @@ final class ConfigRules {
     return path.substring(0, dot) + "_check" + extension;
   }
 
-  /// Checks the step files at these paths.
+  /// Reports step paths that escape `skyhook_dir`, do not exist or cannot be resolved.
   static void stepFiles(List<String> paths, StepFiles files, Findings findings) {
     SortedSet<String> outside = new TreeSet<>();
     SortedSet<String> missing = new TreeSet<>();

@@ -2,19 +2,19 @@ package io.nodewright.agent.config;
 
 import java.util.List;
 
-/// What the text of a config.json turned out to be.
+/// The result of validating a config.json.
 public sealed interface Examined {
 
-  /// Everything that was found, in the order in which it was found.
+  /// The errors and warnings, in the order found.
   List<Finding> findings();
 
-  /// JSON pointers of keys that stand twice in one object; the last one counted.
+  /// JSON pointers of duplicate keys. The last value of each was used.
   List<String> doubledKeys();
 
-  /// The files that it names, as far as that can be known.
+  /// The files that the document references, as far as it could be read.
   NamedFiles named();
 
-  /// A config that may run; its findings are warnings.
+  /// A valid config. All of its findings are warnings.
   record Fit(
       PackageConfig config, List<Finding> findings, List<String> doubledKeys, NamedFiles named)
       implements Examined {
@@ -24,11 +24,11 @@ public sealed interface Examined {
     }
   }
 
-  /// No config, for at least one error.
+  /// A config with at least one error.
   ///
-  /// @param lead which check failed, to be put before the errors; may be empty
-  /// @param findings up to that check; a run tells of no more
-  /// @param later what the checks after it find, as far as they can say something
+  /// @param lead a message prefix that names the failed check; may be empty
+  /// @param findings the findings up to and including that check; a run reports only these
+  /// @param later the findings of the remaining checks, where they could still be applied
   record Refused(
       String lead,
       List<Finding> findings,

@@ -10,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the fields of one object of the manifest. What does not fit becomes a finding and an empty
-/// value, so that one pass reports every error; a config with errors is never used.
+/// Reads the fields of one JSON object in config.json. An invalid field yields a finding and an
+/// empty value, so that all errors are reported together. A config with errors is never run.
 record FieldReader(Json.Obj object, String pointer, Findings findings) {
 
-  /// Finds required fields that are missing, and warns of unknown ones.
+  /// Reports missing required fields as errors and unknown fields as warnings.
   void expectFields(List<String> required, List<String> optional) {
     for (String name : required) {
       if (!object.fields().containsKey(name)) {
@@ -88,7 +88,7 @@ record FieldReader(Json.Obj object, String pointer, Findings findings) {
               (key, item) -> {
                 map.put(key, text(item, JsonPointer.field(at, key)));
                 if (key.isEmpty() || key.indexOf('=') >= 0 || key.indexOf('\0') >= 0) {
-                  // It would set another variable than it says, a reserved one too.
+                  // A name such as "A=b" would set a different variable, possibly a reserved one.
                   findings.error(
                       FindingCode.VARIABLE_NAME,
                       at,
@@ -124,12 +124,12 @@ record FieldReader(Json.Obj object, String pointer, Findings findings) {
     }
     if (text.indexOf('\0') >= 0) {
       findings.error(
-          FindingCode.NUL_CHARACTER, at, "contains a NUL character"); // no system call can carry it
+          FindingCode.NUL_CHARACTER, at, "contains a NUL character"); // invalid in C strings
     }
     return text;
   }
 
-  /// `0.0` and `1e2` are integers too.
+  /// Accepts any number with an integral value, including `0.0` and `1e2`.
   private long integer(Json value, String at) {
     if (value instanceof Json.Num(String literal)) {
       try {

@@ -3,7 +3,7 @@ package io.nodewright.agent.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects what is found, in the order in which it is found.
+/// Collects findings in order.
 final class Findings {
 
   private final List<Finding> found = new ArrayList<>();
@@ -32,7 +32,7 @@ final class Findings {
     return found.stream().filter(finding -> finding.level() == Finding.Level.ERROR).toList();
   }
 
-  /// All errors in one line.
+  /// Joins all errors into one line.
   static String errorLine(List<Finding> findings) {
     List<String> lines = new ArrayList<>();
     for (Finding finding : findings) {

@@ -1,12 +1,12 @@
 package io.nodewright.agent.config;
 
-/// Relative names that a manifest gives.
+/// Validates the relative paths in config.json.
 public final class LocalPath {
 
   private LocalPath() {}
 
-  /// Whether a path names something below the directory it is relative to: not empty, not absolute,
-  /// and no `..` that climbs out. Looks at the text only; links are the host's matter.
+  /// Whether a path stays below the directory it is relative to: it is not empty or absolute, and
+  /// does not escape with `..`. The check is lexical and does not resolve symlinks.
   public static boolean isLocal(String path) {
     if (path.isEmpty() || path.startsWith("/")) {
       return false;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What one run of the agent does.
+/// The agent's first argument: a package stage to run, or the check of a stage.
 public enum Mode {
   UNINSTALL("uninstall"),
   UNINSTALL_CHECK("uninstall-check"),
@@ -24,12 +24,12 @@ public enum Mode {
     this.word = word;
   }
 
-  /// The word of the command line and of config.json.
+  /// The mode's name on the command line and in config.json.
   public String word() {
     return word;
   }
 
-  /// The mode of that exact word, if there is one.
+  /// Looks up a mode by its case-sensitive name.
   public static Optional<Mode> of(String word) {
     for (Mode mode : values()) {
       if (mode.word.equals(word)) {
@@ -39,7 +39,7 @@ public enum Mode {
     return Optional.empty();
   }
 
-  /// All eleven words, for messages.
+  /// All mode names, comma-separated, for messages.
   public static String words() {
     List<String> words = new ArrayList<>();
     for (Mode mode : values()) {
@@ -48,7 +48,7 @@ public enum Mode {
     return String.join(", ", words);
   }
 
-  /// Whether its steps only look: every step runs, none leaves a marker.
+  /// Whether this is a check mode, in which every step runs and none writes a completion marker.
   public boolean checks() {
     return switch (this) {
       case UNINSTALL_CHECK, UPGRADE_CHECK, APPLY_CHECK, CONFIG_CHECK, POST_INTERRUPT_CHECK -> true;
@@ -56,7 +56,7 @@ public enum Mode {
     };
   }
 
-  /// The check mode that a work mode with steps must have, empty for the others.
+  /// The check mode that must have steps if this mode does. Empty for check modes and `interrupt`.
   public Optional<Mode> check() {
     return switch (this) {
       case UNINSTALL -> Optional.of(UNINSTALL_CHECK);
@@ -69,18 +69,19 @@ public enum Mode {
     };
   }
 
-  /// Whether the package is being taken off: its config files and `root_dir` do not matter then.
+  /// Whether the package is being removed, in which case its config files and `root_dir` are
+  /// ignored.
   public boolean uninstalls() {
     return this == UNINSTALL || this == UNINSTALL_CHECK;
   }
 
-  /// Whether steps are told the previous and the current version.
+  /// Whether steps receive the previous and the current version.
   public boolean upgrades() {
     return this == UPGRADE || this == UPGRADE_CHECK;
   }
 
-  /// Whether a step that does not look after itself is skipped once its marker exists (last two
-  /// rows).
+  /// Whether this mode skips a step that has a completion marker, unless the step sets
+  /// `idempotence`.
   public boolean skipsDoneSteps() {
     return this == APPLY || this == POST_INTERRUPT;
   }

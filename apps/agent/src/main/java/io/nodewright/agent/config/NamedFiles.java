@@ -5,24 +5,19 @@ import io.nodewright.agent.json.JsonPointer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The files that a document of the newest schema names, as far as it can be read: one that fits no
-/// schema may still name files to look at.
+/// The files that a config.json references. Extracted leniently, so that they can be checked even
+/// if the document violates the schema.
 ///
-/// @param steps paths of steps, in the order of the modes
+/// @param steps step paths, in mode order
 /// @param expected `expected_config_files`
-/// @param everyStep whether each mode is known and each of its steps has a path, so that the rules
-///   can be asked about all of them
+/// @param everyStep whether every mode is known and every step has a path
 public record NamedFiles(List<Named> steps, List<Named> expected, boolean everyStep) {
 
-  /// A document that names none.
   static final NamedFiles NONE = new NamedFiles(List.of(), List.of(), false);
 
-  /// A name and where it stands.
-  ///
-  /// @param pointer a JSON pointer
+  /// A file name, and the JSON pointer to where config.json references it.
   public record Named(String pointer, String name) {}
 
-  /// Copies the lists.
   public NamedFiles {
     steps = List.copyOf(steps);
     expected = List.copyOf(expected);
@@ -49,7 +44,7 @@ public record NamedFiles(List<Named> steps, List<Named> expected, boolean everyS
     return new NamedFiles(steps, expected, every);
   }
 
-  /// Whether each of them has a path.
+  /// Collects the step paths of one mode. Returns whether every step has one.
   private static boolean steps(String at, Json mode, List<Named> to) {
     if (!(mode instanceof Json.Arr(List<Json> items))) {
       return false;
@@ -63,7 +58,7 @@ public record NamedFiles(List<Named> steps, List<Named> expected, boolean everyS
     return every;
   }
 
-  /// A name with a NUL is none, and an error already.
+  /// Skips names that contain NUL, which the schema check has already reported.
   private static boolean add(String pointer, Json value, List<Named> to) {
     if (value instanceof Json.Text(String name) && name.indexOf('\0') < 0) {
       to.add(new Named(pointer, name));

@@ -8,9 +8,8 @@ import java.util.Map;
 
 /// A valid `config.json`.
 ///
-/// @param name a single path component, may differ from the key in the resource
-/// @param version the package's version
-/// @param expectedConfigFiles relative names below `configmaps`
+/// @param name a single path component; may differ from the package's key in the NodeWright
+/// @param expectedConfigFiles paths relative to `configmaps`
 /// @param modes the steps of each mode in file order; a mode without steps is absent
 public record PackageConfig(
     String name, String version, List<String> expectedConfigFiles, Map<Mode, List<Step>> modes) {
@@ -27,12 +26,10 @@ public record PackageConfig(
     modes = Collections.unmodifiableMap(copy);
   }
 
-  /// The steps of one mode, none if it has none.
   public List<Step> steps(Mode mode) {
     return modes.getOrDefault(mode, List.of());
   }
 
-  /// The steps of all modes.
   public List<Step> allSteps() {
     List<Step> all = new ArrayList<>();
     modes.values().forEach(all::addAll);

@@ -2,12 +2,13 @@ package io.nodewright.agent.config;
 
 import java.util.List;
 
-/// Lists as Python prints them: the step header and the legacy marker names are made of these.
+/// Formats values like Python's `repr`. Step headers and legacy marker names use this format for
+/// compatibility with upstream's Python agent.
 public final class PythonNotation {
 
   private PythonNotation() {}
 
-  /// `['plain', "it's"]`.
+  /// Formats a list of strings, such as `['plain', "it's"]`.
   public static String texts(List<String> texts) {
     StringBuilder list = new StringBuilder("[");
     for (String text : texts) {
@@ -17,7 +18,7 @@ public final class PythonNotation {
     return list.append(']').toString();
   }
 
-  /// `[0, 2]`.
+  /// Formats a list of numbers, such as `[0, 2]`.
   public static String numbers(List<Long> numbers) {
     StringBuilder list = new StringBuilder("[");
     for (Long number : numbers) {
@@ -27,7 +28,6 @@ public final class PythonNotation {
     return list.append(']').toString();
   }
 
-  /// `True` or `False`.
   public static String truth(boolean value) {
     return value ? "True" : "False";
   }
@@ -67,8 +67,7 @@ public final class PythonNotation {
     }
   }
 
-  /// Python's notion: everything but control, format, surrogate, private, unassigned characters and
-  /// separators other than the blank.
+  /// Equivalent to Python's `str.isprintable`.
   private static boolean printable(int c) {
     return switch (Character.getType(c)) {
       case Character.CONTROL,

@@ -12,14 +12,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Schema `v1` of config.json, the newest.
+/// Schema `v1` of config.json, which is the latest.
 final class SchemaV1 {
 
   private static final List<String> REQUIRED =
       List.of(
           "schema_version", "package_name", "package_version", "expected_config_files", "modes");
 
-  // Written by the tools that make packages, without effect.
+  // Packaging tools write this field; the agent ignores it.
   private static final List<String> OPTIONAL = List.of("root_dir");
 
   private static final List<String> STEP_REQUIRED =
@@ -33,12 +33,12 @@ final class SchemaV1 {
               + "(?:[.](?:0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*))*))?"
               + "(?:[+]([0-9a-zA-Z-]+(?:[.][0-9a-zA-Z-]+)*))?");
 
-  // The version becomes a file name; this also bounds the work of the pattern.
+  // The version becomes a file name. The limit also bounds the cost of matching the pattern.
   private static final int MAX_NAME = 255;
 
   private SchemaV1() {}
 
-  /// The config that the document describes. Of use only when no error was found.
+  /// Converts the document to a config. The result is only meaningful if no error was reported.
   static PackageConfig read(Json.Obj document, Findings findings) {
     FieldReader fields = new FieldReader(document, "", findings);
     fields.expectFields(REQUIRED, OPTIONAL);
@@ -111,7 +111,7 @@ final class SchemaV1 {
     SortedMap<String, String> env =
         given.containsKey("env") ? fields.textMap("env") : new TreeMap<>();
     if (given.containsKey("requires_interrupt")) {
-      fields.truth("requires_interrupt"); // carried, without effect
+      fields.truth("requires_interrupt"); // type-checked, otherwise ignored
     }
     return new Step(
         stepName(fields),

@@ -7,20 +7,20 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
-/// One version of the manifest's schema, as data: its check and the way to the next version. A
-/// second version is one more entry of the list and a reader of its own.
+/// One version of the config.json schema. To add a version, write a reader and append an entry to
+/// the list of known versions.
 ///
 /// @param name the value of `schema_version`
-/// @param check finds what does not fit
-/// @param toNext the same document in the next version; the identity for the newest
+/// @param check reports schema violations
+/// @param toNext migrates a document to the next version; the identity for the latest
 record SchemaVersion(
     String name, BiConsumer<Json.Obj, Findings> check, UnaryOperator<Json.Obj> toNext) {
 
-  /// Oldest first; versions are ordered by their number, so `v10` comes after `v2`.
+  /// Oldest first.
   private static final List<SchemaVersion> KNOWN =
       List.of(new SchemaVersion("v1", SchemaV1::read, UnaryOperator.identity()));
 
-  /// The version of that exact name and all later ones, oldest first; empty if the name is unknown.
+  /// The named version and all later ones, oldest first; empty if the name is unknown.
   static Optional<List<SchemaVersion>> from(String name) {
     for (int i = 0; i < KNOWN.size(); i++) {
       if (KNOWN.get(i).name.equals(name)) {
@@ -30,7 +30,6 @@ record SchemaVersion(
     return Optional.empty();
   }
 
-  /// Whether it is the one that the rules are written for.
   boolean newest() {
     return KNOWN.getLast().name.equals(name);
   }

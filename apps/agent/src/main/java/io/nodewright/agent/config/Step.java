@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// One program of a package and how to run it.
+/// One executable of a package, and how to run it.
 ///
-/// @param name a label only; may repeat
-/// @param path below `skyhook_dir`
-/// @param arguments as configured: `env:X` is not yet resolved
+/// @param name a label; need not be unique
+/// @param path relative to `skyhook_dir`
+/// @param arguments as configured, with `env:NAME` references unresolved
 /// @param returnCodes accepted exit codes, at least one
-/// @param onHost whether root is changed into the host for it
-/// @param alwaysRuns the field `idempotence`: the script looks after itself, so no marker makes the
-///   agent skip it
+/// @param onHost whether it runs chrooted into the host
+/// @param alwaysRuns the `idempotence` field: the script is idempotent, so the agent runs it even
+///   if it has a completion marker
 /// @param upgradeStep whether its arguments are the previous and the current version
-/// @param env set for this step, stronger than the container's
+/// @param env variables for this step, which override the container's
 public record Step(
     String name,
     String path,
@@ -37,7 +37,7 @@ public record Step(
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  /// The accepted codes for a message: `0, 3`.
+  /// The accepted exit codes formatted for a message, such as `0, 3`.
   public String acceptedCodes() {
     StringBuilder codes = new StringBuilder();
     for (Long code : returnCodes) {

@@ -2,13 +2,12 @@ package io.nodewright.agent.config;
 
 import java.io.IOException;
 
-/// Which step files a package brings; the rules ask it.
+/// Lets validation test whether a package's step files exist.
 @FunctionalInterface
 public interface StepFiles {
 
-  /// Whether there is anything at that path below `skyhook_dir`, links followed inside the host
-  /// root.
+  /// Whether the path exists below `skyhook_dir`. Symlinks are resolved inside the host root.
   ///
-  /// @throws IOException when nobody can tell, e.g. for a circle of links
+  /// @throws IOException if that cannot be determined, for example because of a symlink loop
   boolean exists(String path) throws IOException;
 }

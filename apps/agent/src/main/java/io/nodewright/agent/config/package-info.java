@@ -1,6 +1,5 @@
-/// The package's manifest, `config.json`: its modes and steps as types, the schema of each version,
-/// and the rules over the whole document. Decides whether a package may run at all, and says
-/// everything that is wrong with it in one message.
+/// Parses and validates a package's `config.json`: its modes and steps, its schema versions and the
+/// semantic rules. Decides whether a package may run, and reports its errors in one message.
 @NullMarked
 package io.nodewright.agent.config;
 

@@ -8,15 +8,16 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/// Reads a small file that came from outside. What lies there may be anything: a fifo would hold
-/// the run for ever, a huge file would take all memory.
+/// Reads a small untrusted file. Guards against FIFOs, which would block forever, and huge files,
+/// which would exhaust memory.
 public final class BoundedRead {
 
   private BoundedRead() {}
 
-  /// The file's bytes; of a file beyond what counts as JSON only so many that its reader sees that.
+  /// Reads the file. An oversized file is truncated to one byte more than [JsonReader#MAX_BYTES],
+  /// so that the JSON reader rejects it.
   ///
-  /// @throws IOException when it is not there, cannot be read, or is a link or not a regular file
+  /// @throws IOException if it is missing, unreadable, a symlink or not a regular file
   public static byte[] of(Path file) throws IOException {
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new NoSuchFileException(file.toString());

@@ -13,17 +13,16 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/// The package's files on the host.
+/// The directory on the host that holds a copy of the package's files.
 ///
-/// @param root the host
-/// @param hostPath COPY
+/// @param hostPath the COPY argument of the command line
 public record CopyDirectory(HostRoot root, String hostPath) {
 
-  /// Uses COPY as it is, or fills it from the package data directory, node files on top.
+  /// Creates the directory from the package's files, unless it already exists.
   ///
   /// @param data the package data directory in the container
-  /// @param nodeFiles laid on top when it exists
-  /// @throws AgentFailure when COPY is no directory, or there is nothing to fill it from
+  /// @param nodeFiles copied over the package's files, if it exists
+  /// @throws AgentFailure if the path is not a directory or cannot be populated
   public void prepare(Path data, Path nodeFiles) throws AgentFailure {
     if (exists()) {
       return;
@@ -43,9 +42,10 @@ public record CopyDirectory(HostRoot root, String hostPath) {
     }
   }
 
-  /// Uses COPY as it is, or creates it empty: an interrupt needs no more than a working directory.
+  /// Creates an empty directory unless it already exists. An interrupt only needs a working
+  /// directory.
   ///
-  /// @throws AgentFailure when COPY is no directory or cannot be made
+  /// @throws AgentFailure if the path is not a directory or cannot be created
   public void prepareEmpty() throws AgentFailure {
     if (exists()) {
       return;
@@ -74,8 +74,8 @@ public record CopyDirectory(HostRoot root, String hostPath) {
     throw Phase.PACKAGE_DATA.failure("COPY \"" + hostPath + "\" is not a directory");
   }
 
-  /// Into a directory beside it first: a run cut off in between leaves no half COPY that the next
-  /// one would use.
+  /// Copies into a sibling directory and renames it, so that a killed run cannot leave a partial
+  /// copy for the next run to use.
   private void fill(Path data, Path nodeFiles) throws IOException {
     Path copy = root.resolve(hostPath);
     root.createDirectories(root.hostPath(copy) + "/..");
@@ -119,8 +119,8 @@ public record CopyDirectory(HostRoot root, String hostPath) {
         });
   }
 
-  /// Copies a tree, links as links (those of a mounted ConfigMap are relative), later files over
-  /// earlier ones.
+  /// Copies a tree over the target, replacing existing files. Symlinks are copied as symlinks;
+  /// those in a mounted ConfigMap are relative.
   private static final class Merge extends SimpleFileVisitor<Path> {
 
     private final Path source;

@@ -14,13 +14,11 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/// Files and directories that are made beside the one they will replace, then renamed: a reader
-/// sees the old content or the new. A run that is killed in between leaves its draft behind, which
-/// the next run of the same owner takes away. Other packages' agents may be at work in the same
-/// directory, so nobody takes away another owner's.
+/// Names and cleans up the temporary files and directories used for atomic replacement by rename. A
+/// killed run leaves them behind for the next run of the same owner to remove. Other owners' files
+/// are never removed, because their agents may be running in the same directory.
 ///
-/// @param owner tells the drafts of one package of one NodeWright from all others; a few letters
-///   and digits
+/// @param owner a short alphanumeric ID for one package of one NodeWright
 public record DraftFiles(String owner) {
 
   private static final String PREFIX = ".nw-";
@@ -28,18 +26,18 @@ public record DraftFiles(String owner) {
       Long.toHexString(System.nanoTime() ^ (ProcessHandle.current().pid() << 40));
   private static final AtomicLong DRAFTS = new AtomicLong();
 
-  /// Whether the file name is that of a draft, whoever owns it.
+  /// Whether the name is that of any owner's temporary file.
   public static boolean isDraft(String name) {
     return name.startsWith(PREFIX);
   }
 
-  /// A name that nothing has, in the same directory.
+  /// A unique temporary path in the target's directory.
   Path beside(Path target) {
     return target.resolveSibling(ofOwner() + RUN + "-" + DRAFTS.incrementAndGet());
   }
 
-  /// Makes a directory that has its permissions from its first moment on: a run that is killed in
-  /// between would leave others, and a directory that exists keeps what it has.
+  /// Creates a directory and sets its permissions atomically. Otherwise a run killed in between
+  /// would leave the wrong permissions, and later runs do not change an existing directory.
   void newDirectory(Path target, Set<PosixFilePermission> permissions) throws IOException {
     Path fresh = beside(target);
     try {
@@ -49,12 +47,13 @@ public record DraftFiles(String owner) {
     } catch (IOException e) {
       Files.deleteIfExists(fresh);
       if (!Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
-        throw e; // else another package's agent was faster
+        throw e; // otherwise another agent created it first
       }
     }
   }
 
-  /// Removes what earlier runs of the owner left in that directory; nothing if it is not there.
+  /// Removes the temporary files that this owner's earlier runs left in the directory, if it
+  /// exists.
   void sweep(Path directory) throws IOException {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       return;
@@ -80,7 +79,7 @@ public record DraftFiles(String owner) {
     return PREFIX + owner + "-";
   }
 
-  /// Makes what was created, renamed or removed in a directory survive a host that goes down hard.
+  /// Calls fsync, so that the changes to a file or to a directory's entries survive a host crash.
   static void sync(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);

@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The config files that a package cannot run without.
+/// Checks the files that config.json lists in `expected_config_files`.
 public final class ExpectedFiles {
 
   private ExpectedFiles() {}
 
-  /// Each name must be local and, below `<copy>/configmaps`, a regular file, links followed.
+  /// Requires each name to resolve to a regular file below the package's `configmaps` directory.
   ///
-  /// @throws AgentFailure with every problem in one message
+  /// @throws AgentFailure listing every problem
   public static void require(HostRoot root, String copy, List<String> names) throws AgentFailure {
     List<String> problems = new ArrayList<>();
     List<String> missing = new ArrayList<>();

@@ -24,12 +24,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// A directory of the agent's own on the host: the state or the logs. Links above it are followed
-/// as the host would; nothing below it is written or believed through a symbolic link or a file
-/// that is not regular. Files get mode 0600, new directories 0755; a file is written whole,
-/// flushed, then renamed into place.
+/// The agent's state or log directory on the host. Symlinks in the directory's own path are
+/// followed, but below it the agent refuses to read or write through symlinks and special files.
+/// Files get mode 0600 and directories 0755. Writes go to a temporary file that is synced and
+/// renamed into place.
 ///
-/// Paths are relative to the directory, with `/`; empty components do not count.
+/// Paths are relative and separated by `/`; empty components are ignored.
 public final class GuardedTree implements StateTree {
 
   private static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
@@ -39,10 +39,9 @@ public final class GuardedTree implements StateTree {
   private final DraftFiles drafts;
   private final Path base;
 
-  /// The tree at that host path; nothing is created yet.
+  /// Resolves the directory without creating it.
   ///
-  /// @param drafts those of the package that writes
-  /// @throws IOException when a link above it cannot be followed
+  /// @throws IOException if a symlink in `hostPath` cannot be followed
   public GuardedTree(HostRoot root, String hostPath, DraftFiles drafts) throws IOException {
     this.root = root;
     this.hostPath = hostPath;
@@ -50,10 +49,10 @@ public final class GuardedTree implements StateTree {
     this.base = root.resolve(hostPath);
   }
 
-  /// The content, empty if there is no such file. Of a file that is larger than anything the agent
-  /// writes only the beginning ([BoundedRead]).
+  /// The file's content; empty if it does not exist. Oversized files are truncated by
+  /// [BoundedRead].
   ///
-  /// @throws IOException when a link or anything but a regular file is there or on the way
+  /// @throws IOException if the path contains a symlink or is not a regular file
   @Override
   public Optional<byte[]> read(String path) throws IOException {
     Path file = walk(path);
@@ -63,24 +62,20 @@ public final class GuardedTree implements StateTree {
     try {
       return Optional.of(BoundedRead.of(file));
     } catch (NoSuchFileException e) {
-      return Optional.empty(); // another package's agent took it away
+      return Optional.empty(); // another agent just removed it
     }
   }
 
-  /// Whether there is such a file; the same refusals as [#read].
   @Override
   public boolean holds(String path) throws IOException {
     return isRegularFile(walk(path));
   }
 
-  /// Writes the whole file or leaves what was there. Once it returns, the file outlives a host that
-  /// goes down hard.
-  ///
-  /// @throws IOException with no stray file left behind
+  /// Replaces the file atomically and durably. A failure leaves no temporary file behind.
   @Override
   public void write(String path, byte[] content) throws IOException {
     Path file = walkCreating(path);
-    isRegularFile(file); // refuses to replace anything else
+    isRegularFile(file); // throws on a symlink, directory or special file
     Path fresh = drafts.beside(file);
     try {
       fill(fresh, content);
@@ -92,8 +87,6 @@ public final class GuardedTree implements StateTree {
     }
   }
 
-  /// Removes the file if it is there; the same refusals as [#read]. Once it returns, a host that
-  /// goes down hard does not bring the file back.
   @Override
   public void delete(String path) throws IOException {
     Path file = walk(path);
@@ -102,7 +95,6 @@ public final class GuardedTree implements StateTree {
     }
   }
 
-  /// Renames within one directory, replacing what has the new name.
   @Override
   public void rename(String path, String newName) throws IOException {
     Path file = walk(path);
@@ -110,7 +102,6 @@ public final class GuardedTree implements StateTree {
     DraftFiles.sync(file.resolveSibling("."));
   }
 
-  /// Removes what earlier runs, killed while they wrote, left in that directory and below.
   @Override
   public void sweep(String directory) throws IOException {
     Path at = walk(directory);
@@ -127,9 +118,9 @@ public final class GuardedTree implements StateTree {
     }
   }
 
-  /// A new file to write on as output comes.
+  /// Creates a new file for streaming output.
   ///
-  /// @throws FileAlreadyExistsException when the name is taken, by whatever
+  /// @throws FileAlreadyExistsException if anything already has that name
   public OutputStream create(String path) throws IOException {
     Path file = walkCreating(path);
     Set<StandardOpenOption> options =
@@ -168,7 +159,6 @@ public final class GuardedTree implements StateTree {
     return names;
   }
 
-  /// The host path of a file, for messages.
   @Override
   public String shown(String path) {
     return hostPath + "/" + path;
@@ -207,7 +197,7 @@ public final class GuardedTree implements StateTree {
         if (components.isEmpty()) {
           throw new IllegalArgumentException("a path below the agent's state climbs: " + path);
         }
-        components.removeLast(); // a step's path may hold one as long as it stays inside
+        components.removeLast(); // a step path may contain ".."
       } else if (!component.isEmpty() && !component.equals(".")) {
         components.add(component);
       }
@@ -215,7 +205,7 @@ public final class GuardedTree implements StateTree {
     return components;
   }
 
-  /// Whether the directory is there; anything else in its place is refused.
+  /// Whether the directory exists. Throws if the path is anything other than a directory.
   private boolean requireDirectory(Path directory) throws IOException {
     Optional<BasicFileAttributes> found = attributes(directory);
     if (found.isPresent() && !found.get().isDirectory()) {
@@ -224,7 +214,7 @@ public final class GuardedTree implements StateTree {
     return found.isPresent();
   }
 
-  /// Whether the file is there; anything else in its place is refused.
+  /// Whether the file exists. Throws if the path is anything other than a regular file.
   private boolean isRegularFile(Path file) throws IOException {
     Optional<BasicFileAttributes> found = attributes(file);
     if (found.isPresent() && !found.get().isRegularFile()) {

@@ -28,7 +28,7 @@ final class HostFiles {
     Path draft = drafts.beside(target);
     try {
       if (exists) {
-        // Copying is the only JDK operation that reaches attributes outside the user namespace.
+        // Files.copy is the only JDK call that preserves extended attributes outside "user.*".
         Files.copy(target, draft, StandardCopyOption.COPY_ATTRIBUTES);
         Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));
         overwrite(source, draft);

@@ -12,44 +12,42 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// The directory where the host's `/` is mounted. Turns host paths into paths of the container by
-/// walking them component by component, the way the host's kernel would after changing root: an
-/// absolute link begins again at ROOT, and `..` never climbs above it.
+/// The directory where the host's `/` is mounted. Translates host paths to container paths,
+/// resolving symlinks as the kernel would after a chroot: an absolute link restarts at the mount
+/// point, and `..` never leaves it.
 ///
-/// What a lookup found can be changed by another process before it is used; packages run as root
-/// beside the agent, so this keeps their links from leading the agent out of the host, not a
-/// hostile root process from racing it.
+/// Resolution is not race-free. It keeps ordinary symlinks from escaping the host root, but does
+/// not defend against a hostile root process; packages already run as root.
 public final class HostRoot {
 
-  private static final int MAX_LINKS = 40; // the kernel's own bound
+  private static final int MAX_LINKS = 40; // the same limit as Linux
 
   private final Path root;
 
-  /// The directory must be absolute; whether it exists is asked by [#isDirectory()].
+  /// Wraps an absolute path without checking that it exists; see [#isDirectory()].
   public HostRoot(Path root) {
     this.root = root.normalize();
   }
 
-  /// ROOT itself, as a path of the container.
+  /// The mount point, as a path in the container.
   public Path path() {
     return root;
   }
 
-  /// Whether ROOT is the container's own `/`, so that there is no root to change into.
+  /// Whether the host root is the container's own `/`, so that no chroot is needed.
   public boolean isContainerRoot() {
     return root.getNameCount() == 0;
   }
 
-  /// Whether ROOT is there.
   public boolean isDirectory() {
     return Files.isDirectory(root);
   }
 
-  /// Where a host path leads, the last component included. What does not exist is taken as it is
-  /// written.
+  /// Resolves a host path to a container path, following symlinks in every component. Components
+  /// that do not exist are kept as written.
   ///
-  /// @throws FileSystemLoopException after 40 links
-  /// @throws IOException when a link cannot be read
+  /// @throws FileSystemLoopException after 40 symlinks
+  /// @throws IOException if a symlink cannot be read
   public Path resolve(String hostPath) throws IOException {
     Deque<String> ahead = new ArrayDeque<>();
     pushComponents(ahead, hostPath);
@@ -76,20 +74,20 @@ public final class HostRoot {
     return at;
   }
 
-  /// The host path of a path below ROOT, for messages and for programs run on the host.
+  /// Converts a container path below the mount point back to a host path.
   public String hostPath(Path below) {
     return isContainerRoot() ? below.toString() : "/" + root.relativize(below);
   }
 
-  /// The directory of that host path, made with mode 0755 where it is missing, parents first.
+  /// Creates the directory and any missing parents with mode 0755.
   ///
-  /// @throws IOException when something else is in its place
+  /// @throws IOException if a component exists and is not a directory
   public Path createDirectories(String hostPath) throws IOException {
     Path directory = resolve(hostPath);
     Path at = root;
     for (Path component : root.relativize(directory)) {
       if (component.toString().isEmpty()) {
-        continue; // the directory is ROOT itself
+        continue; // the directory is the host root itself
       }
       at = at.resolve(component);
       createDirectory(at);
@@ -108,8 +106,8 @@ public final class HostRoot {
     DraftFiles.sync(parent(directory));
   }
 
-  /// Makes one directory with mode 0755, whatever the umask; another package's agent may make it at
-  /// the same time.
+  /// Creates one directory with mode 0755 regardless of the umask. Tolerates another agent creating
+  /// it concurrently.
   static void newDirectory(Path directory) throws IOException {
     try {
       Files.createDirectory(directory);
@@ -136,10 +134,10 @@ public final class HostRoot {
     return parent == null ? path : parent;
   }
 
-  /// A name that came from outside, below a directory.
+  /// Resolves an untrusted name against a directory.
   ///
-  /// @throws FileSystemException when the name cannot be that of a file: half a character, or one
-  ///   that the container's locale does not know
+  /// @throws FileSystemException if the name has an unpaired surrogate or cannot be encoded in the
+  ///   container's locale
   public static Path child(Path directory, String name) throws FileSystemException {
     try {
       return directory.resolve(name);

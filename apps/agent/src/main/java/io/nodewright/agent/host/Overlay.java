@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Lays a package's `root_dir` over the host: files replaced, others untouched, nothing ever
-/// deleted. The source is read whole before anything is written, so a tree that cannot be copied
-/// changes nothing.
+/// Copies a package's `root_dir` over the host's file system. Replaces existing files and never
+/// deletes any. The source tree is scanned before the first write, so an invalid tree changes
+/// nothing.
 public final class Overlay {
 
   private final HostRoot root;
@@ -27,10 +27,10 @@ public final class Overlay {
   private final Set<Path> swept = new HashSet<>();
   private final List<Entry> entries = new ArrayList<>();
 
-  /// One file or directory to lay down.
+  /// One file or directory to copy.
   ///
-  /// @param source where its content is, links followed
-  /// @param target the host path where it goes
+  /// @param source a container path with symlinks resolved
+  /// @param target a host path
   private record Entry(Path source, String target, boolean directory) {}
 
   private Overlay(HostRoot root, DraftFiles drafts) {
@@ -38,10 +38,9 @@ public final class Overlay {
     this.drafts = drafts;
   }
 
-  /// Lays `<copy>/root_dir` over the host; without one there is nothing to do.
+  /// Copies `<copy>/root_dir` over the host, if the package has one.
   ///
-  /// @param drafts those of the package that runs
-  /// @throws AgentFailure when it cannot be read, or the host cannot take it
+  /// @throws AgentFailure if the source cannot be read or the host cannot be written
   public static void lay(HostRoot root, String copy, DraftFiles drafts) throws AgentFailure {
     Overlay overlay = new Overlay(root, drafts);
     try {
@@ -104,13 +103,13 @@ public final class Overlay {
         throw new IOException("\"" + root.hostPath(target) + "\" is not a regular file");
       }
       root.createDirectories(
-          root.hostPath(target) + "/.."); // a link may point where nothing is yet
+          root.hostPath(target) + "/.."); // the target of a symlink may not exist
       sweepBeside(target);
       HostFiles.replace(entry.source(), target, drafts);
       return;
     }
     if (isDirectory) {
-      return; // keeps its own mode
+      return; // an existing directory keeps its mode
     }
     if (exists) {
       throw new IOException("\"" + root.hostPath(target) + "\" is not a directory");

@@ -8,17 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/// The container's `resolv.conf` over the host's, for packages that download something
-/// (`COPY_RESOLV`).
+/// Implements `COPY_RESOLV`: replaces the host's `resolv.conf` with the container's, for packages
+/// that download files.
 public final class ResolvConf {
 
   private ResolvConf() {}
 
-  /// Copies bytes and permission bits. A link on the host is followed inside ROOT.
+  /// Copies the content and permission bits. A symlink on the host is resolved inside the host
+  /// root.
   ///
-  /// @param source `/etc/resolv.conf` of the container
-  /// @param drafts those of the package that runs
-  /// @throws AgentFailure when it cannot be read or put in place
+  /// @param source the container's `/etc/resolv.conf`
   public static void copy(Path source, HostRoot root, DraftFiles drafts) throws AgentFailure {
     try {
       Path target = root.resolve("/etc/resolv.conf");

@@ -13,7 +13,6 @@ public interface StateTree {
   /// The file's content; empty if it does not exist.
   Optional<byte[]> read(String path) throws IOException;
 
-  /// Whether the file exists.
   boolean holds(String path) throws IOException;
 
   /// When an existing file was last written.

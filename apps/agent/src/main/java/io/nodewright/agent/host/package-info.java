@@ -1,7 +1,7 @@
-/// The host's file system as seen from the container: host paths resolved inside ROOT, one
-/// component after the other, and what a run lays down there before its steps: the package copy,
-/// `resolv.conf`, the `root_dir` overlay. Decides how links are followed (as the host would, never
-/// out of ROOT) and where they are refused (below the agent's own state and logs).
+/// Access to the host's file system from the agent's container. Resolves host paths inside the host
+/// mount, and installs what a run needs before its steps: the package copy, `resolv.conf` and the
+/// `root_dir` overlay. Symlinks are followed as on the host, except below the agent's state and log
+/// directories, where they are rejected.
 @NullMarked
 package io.nodewright.agent.host;
 

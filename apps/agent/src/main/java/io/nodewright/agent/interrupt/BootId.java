@@ -9,16 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 
-/// What the host's kernel calls its present boot; another id proves a reboot.
+/// The host kernel's boot ID. A changed ID proves that the host has rebooted.
 final class BootId {
 
   private static final String FILE = "/proc/sys/kernel/random/boot_id";
 
   private BootId() {}
 
-  /// The id of the running boot.
+  /// Reads the current boot ID.
   ///
-  /// @throws AgentFailure when it cannot be read or is empty; no reboot could be proven then
+  /// @throws AgentFailure if it is unreadable or empty, because a reboot could not be verified
   static String of(HostRoot root) throws AgentFailure {
     String id;
     try {

@@ -7,16 +7,16 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// A command's program, as it lies on the host.
+/// An executable on the host.
 ///
-/// @param hostPath the name found along `PATH`; a link keeps its own name, since programs such as
-///   `reboot` tell by it what to do
-/// @param file what that name leads to, inside the host root
+/// @param hostPath the path found on `PATH`, with symlinks unresolved because programs such as
+///   `reboot` act on the name they were called by
+/// @param file the container path that it resolves to
 record CommandFile(String hostPath, Path file) {
 
-  /// Looks a bare name up along `PATH`, below ROOT only.
+  /// Searches the host's `PATH` directories for a program.
   ///
-  /// @param searchPath the value of `PATH`; relative and empty entries do not count
+  /// @param searchPath the value of `PATH`; relative and empty entries are ignored
   static Optional<CommandFile> find(HostRoot root, String name, String searchPath) {
     for (String directory : searchPath.split(":", -1)) {
       String hostPath = directory + "/" + name;
@@ -35,7 +35,7 @@ record CommandFile(String hostPath, Path file) {
           Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.isExecutable(file);
       return runs ? Optional.of(file) : Optional.empty();
     } catch (IOException e) {
-      return Optional.empty(); // a circle of links is no program
+      return Optional.empty(); // for example, a symlink loop
     }
   }
 }

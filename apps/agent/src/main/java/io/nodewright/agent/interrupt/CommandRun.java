@@ -14,15 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Runs commands of one interrupt on the host: root changed to it, working directory COPY, the
-/// container's environment and no variables of steps.
+/// Runs an interrupt's commands chrooted into the host, in the package directory. They get the
+/// container's environment without the step-specific variables.
 ///
-/// @param type the interrupt's wire type, for messages
+/// @param type the interrupt type, such as `node_restart`, for messages
 record CommandRun(String type, StepContext context, Messages messages) {
 
   private static final String STAGE = "interrupt";
 
-  /// Runs one to its end.
+  /// Runs the command and waits for it to exit.
   StepOutcome run(HostCommand command, StepLog log) {
     String searchPath = context.stepEnvironment().getOrDefault("PATH", "");
     Optional<CommandFile> found = CommandFile.find(context.root(), command.program(), searchPath);
@@ -43,15 +43,15 @@ record CommandRun(String type, StepContext context, Messages messages) {
         .run(program, found.get().file(), place, Detail.of("command", command.line()), log);
   }
 
-  /// In prefix mode a link is replaced by what it leads to inside the host's root: an absolute one
-  /// would lead into the container's own files.
+  /// Without chroot (prefix mode), an absolute symlink would resolve to the container's files, so
+  /// the resolved path is used instead.
   private String programSeen(CommandFile found, StepRoot place) {
     return place.prefix().isEmpty()
         ? found.hostPath()
         : place.prefix() + context.root().hostPath(found.file());
   }
 
-  /// Why a command that did not do what it should ends the run; names command, unit, code and log.
+  /// Describes a failed command, including its systemd unit, exit code or signal, and log file.
   AgentFailure failure(HostCommand command, StepOutcome outcome, StepLog log) {
     List<Detail> details = new ArrayList<>();
     details.add(Detail.of("stage", STAGE));
@@ -74,7 +74,7 @@ record CommandRun(String type, StepContext context, Messages messages) {
     return AgentFailure.ofInterrupt(type, text, details);
   }
 
-  /// A failure that is not a command's own.
+  /// An interrupt failure that no particular command caused.
   AgentFailure failure(String text) {
     return AgentFailure.ofInterrupt(type, text, List.of());
   }

@@ -6,8 +6,8 @@ import java.util.List;
 
 /// One command that an interrupt runs on the host.
 ///
-/// @param program a bare name, looked up on the host
-/// @param about what a failure names beside the command, e.g. the unit
+/// @param program a name to look up on the host's `PATH`
+/// @param about extra log fields for a failure, such as the systemd unit
 public record HostCommand(String program, List<String> arguments, List<Detail> about) {
 
   public HostCommand {
@@ -19,13 +19,12 @@ public record HostCommand(String program, List<String> arguments, List<Detail> a
     return new HostCommand(program, List.of(arguments), List.of());
   }
 
-  /// Restarts one unit of the service manager. A failure names it: the operator's verdict is made
-  /// of that.
+  /// Restarts a systemd unit. A failure names the unit, so that the operator can report it.
   static HostCommand restartOf(String unit) {
     return new HostCommand("systemctl", List.of("restart", unit), List.of(Detail.of("unit", unit)));
   }
 
-  /// As a person would type it.
+  /// The command line, for messages.
   public String line() {
     List<String> words = new ArrayList<>();
     words.add(program);

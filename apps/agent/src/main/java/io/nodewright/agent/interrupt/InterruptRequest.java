@@ -8,29 +8,28 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/// What is asked for, decoded from DATA.
+/// The interrupt to perform, decoded from the DATA argument.
 public sealed interface InterruptRequest {
 
-  /// Reboot the host.
   record NodeRestart() implements InterruptRequest {}
 
-  /// Reload the service manager, then restart these services in order.
+  /// Run `systemctl daemon-reload`, then restart these services in order.
   record ServiceRestart(List<String> services) implements InterruptRequest {
     public ServiceRestart {
       services = List.copyOf(services);
     }
   }
 
-  /// Reload all kernel settings.
+  /// Despite the name, only reloads the kernel's sysctl settings.
   record RestartAllServices() implements InterruptRequest {}
 
-  /// Nothing, but recorded.
+  /// Run no command, but record the interrupt as complete.
   record NoOp() implements InterruptRequest {}
 
-  /// Nothing at all; a word of older operators.
+  /// Do nothing and record nothing. Sent by older operators.
   record ScriptInterrupt() implements InterruptRequest {}
 
-  /// The wire type, e.g. `service_restart`.
+  /// The `type` field of the payload, such as `service_restart`.
   default String type() {
     return switch (this) {
       case NodeRestart _ -> "node_restart";
@@ -56,9 +55,9 @@ public sealed interface InterruptRequest {
     };
   }
 
-  /// Decodes DATA; keys other than `type` and `services` are ignored.
+  /// Decodes the base64 JSON payload. Keys other than `type` and `services` are ignored.
   ///
-  /// @throws AgentFailure saying what is wrong with it
+  /// @throws AgentFailure if the payload is invalid
   static InterruptRequest parse(String data) throws AgentFailure {
     if (!(decode(data) instanceof Json.Obj object)
         || !(object.fields().get("type") instanceof Json.Text(String type))) {

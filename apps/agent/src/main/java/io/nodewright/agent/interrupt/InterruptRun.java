@@ -13,8 +13,8 @@ import io.nodewright.agent.step.StepOutcome;
 import java.io.IOException;
 import java.util.List;
 
-/// Does what an interrupt asks for, once per resource id: a command that has its marker is not run
-/// again, a run that was cut off goes on at the first command without one.
+/// Performs an interrupt once per resource ID. Commands that have a completion marker are skipped,
+/// so a killed run resumes at the first command without one.
 public record InterruptRun(
     InterruptRequest request,
     InterruptMarkers markers,
@@ -25,9 +25,6 @@ public record InterruptRun(
 
   static final String DONE_BEFORE = "interrupt already done for this resource id";
 
-  /// Runs it.
-  ///
-  /// @throws AgentFailure the cause of exit code 1
   public void run() throws AgentFailure {
     markers.sweep();
     CommandRun commands = new CommandRun(request.type(), context, messages);
@@ -70,7 +67,6 @@ public record InterruptRun(
     close(log, request.type());
   }
 
-  /// The marker is written right after the command succeeded, never before.
   private void runOne(int n, HostCommand command, CommandRun commands, StepLog log)
       throws AgentFailure {
     refuseAfterStopSignal(stop, command);
@@ -90,7 +86,8 @@ public record InterruptRun(
     }
   }
 
-  /// The command's own failure is the cause that counts; trouble with its log is only mentioned.
+  /// Only warns if the log cannot be closed, so that the command's failure stays the reported
+  /// cause.
   private void closeQuietly(StepLog log) {
     try {
       log.close();

@@ -11,10 +11,10 @@ import io.nodewright.agent.report.Messages;
 import io.nodewright.agent.step.StepOutcome;
 import java.time.Duration;
 
-/// One reboot of the host. The pending marker with the id of the present boot is on the disk before
-/// the host is asked to go down, and stays there until another boot id proves that it did. So
-/// whichever of the two comes first, the end of the request or the end of the agent, the next run
-/// knows: a new id is a reboot done, the same id one to be asked for again.
+/// Reboots the host. A pending marker with the current boot ID is written before the request and
+/// kept until the boot ID changes. Whenever the agent is killed, the next run can therefore tell
+/// what happened: a new ID means that the host rebooted, and the same ID that the request must be
+/// repeated.
 record Reboot(
     InterruptMarkers markers,
     CommandRun commands,
@@ -22,7 +22,7 @@ record Reboot(
     Messages messages,
     StopSignal stop) {
 
-  /// How long a shutdown that was asked for may take to reach the agent.
+  /// How long to wait for the host's shutdown to signal the agent.
   private static final Duration SHUTDOWN = Duration.ofSeconds(10);
 
   private static final HostCommand COMMAND = HostCommand.of("reboot");
@@ -59,7 +59,7 @@ record Reboot(
     try {
       log = logs.openForInterrupt(commands.type());
     } catch (AgentFailure e) {
-      markers.removePending(); // nothing was asked for
+      markers.removePending(); // no reboot was requested
       throw e;
     }
     ask(log);
@@ -82,7 +82,7 @@ record Reboot(
     }
   }
 
-  /// Ends by the shutdown's own signal, or fails: an accepted request is no reboot.
+  /// Always fails, because only a new boot ID, seen by the next run, proves that the host rebooted.
   private void awaitShutdown() throws AgentFailure {
     if (stop.raisedWithin(SHUTDOWN)) {
       throw commands.failure("reboot was accepted; stopped by a signal during host shutdown");

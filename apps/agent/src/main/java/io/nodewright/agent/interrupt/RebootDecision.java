@@ -4,7 +4,7 @@ import io.nodewright.agent.record.InterruptMarkers;
 import io.nodewright.agent.record.InterruptMarkers.Pending;
 import io.nodewright.agent.report.AgentFailure;
 
-/// What a run of a reboot interrupt has to do. The simulator's hosts decide with this too.
+/// The next action of a reboot interrupt. Shared with the simulator.
 public enum RebootDecision {
   /// An earlier run recorded the reboot as done.
   DONE,
@@ -12,13 +12,13 @@ public enum RebootDecision {
   REBOOTED,
   /// Record the boot ID, then request a reboot.
   REQUEST,
-  /// The same, replacing a pending marker that cannot be read.
+  /// Like [#REQUEST], but replaces an unreadable pending marker.
   REPLACE_AND_REQUEST,
-  /// Request it again and keep the pending marker. If the marker were removed and rewritten, a
-  /// shutdown in between would lose it and the host would reboot twice.
+  /// Request the reboot again and keep the pending marker. If the marker were removed and
+  /// rewritten, a shutdown in between would lose it and the host would reboot twice.
   REQUEST_AGAIN;
 
-  /// Reads the ID of the running boot.
+  /// Supplies the host's current boot ID.
   @FunctionalInterface
   public interface CurrentBoot {
     String id() throws AgentFailure;

@@ -1,6 +1,6 @@
-/// What an interrupt pod asks of the host: reboot it, restart services, or nothing. Decides what
-/// the operator's payload means, refuses what must not reach a command line, runs each command once
-/// per resource id, and tells a reboot that happened from one that was only asked for.
+/// Performs interrupts: reboots the host, restarts services or reloads sysctl settings. Parses and
+/// validates the operator's payload, runs each command once per resource ID, and uses the boot ID
+/// to verify that a requested reboot happened.
 @NullMarked
 package io.nodewright.agent.interrupt;
 

@@ -8,14 +8,13 @@ import java.util.Map;
 /// One JSON value.
 public sealed interface Json {
 
-  /// An object; the fields keep the order of the text, a doubled key its last value.
+  /// An object. Fields keep their document order, and a duplicate key keeps its last value.
   record Obj(Map<String, Json> fields) implements Json {
     public Obj {
       fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
     }
   }
 
-  /// An array.
   record Arr(List<Json> items) implements Json {
     public Arr {
       items = List.copyOf(items);
@@ -25,12 +24,10 @@ public sealed interface Json {
   /// A string, unescaped.
   record Text(String value) implements Json {}
 
-  /// A number as it was written, e.g. `0.0`; what it means is the reader's question.
+  /// A number, kept as its source text (such as `0.0`) for the caller to interpret.
   record Num(String literal) implements Json {}
 
-  /// `true` or `false`.
   record Bool(boolean value) implements Json {}
 
-  /// `null`.
   record Null() implements Json {}
 }

@@ -2,10 +2,9 @@ package io.nodewright.agent.json;
 
 import java.util.List;
 
-/// A parsed text.
+/// A parsed JSON document.
 ///
-/// @param value the value at the top
-/// @param doubledKeys JSON pointers of keys that stand twice in one object; the last value counted
+/// @param doubledKeys JSON pointers of duplicate keys; the last value of each was used
 public record JsonDocument(Json value, List<String> doubledKeys) {
 
   public JsonDocument {

@@ -1,7 +1,6 @@
 package io.nodewright.agent.json;
 
-/// Why a text is not taken as JSON: `not JSON: line 1, column 3: …`, `too large` or `nested too
-/// deeply`.
+/// Thrown for input that is not valid JSON, is too large or is nested too deeply.
 public final class JsonFault extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -14,7 +13,7 @@ public final class JsonFault extends Exception {
     return new JsonFault("not JSON: line " + line + ", column " + column + ": " + reason);
   }
 
-  /// The reason; never null.
+  /// The exception message, which is never null.
   public String reason() {
     return String.valueOf(getMessage());
   }

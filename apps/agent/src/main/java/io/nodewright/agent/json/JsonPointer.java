@@ -1,6 +1,6 @@
 package io.nodewright.agent.json;
 
-/// JSON pointers (RFC 6901) as text; the empty text is the top.
+/// Builds JSON pointers (RFC 6901). The empty string is the document root.
 public final class JsonPointer {
 
   private JsonPointer() {}

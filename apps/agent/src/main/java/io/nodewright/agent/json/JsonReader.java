@@ -16,10 +16,9 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.json.JsonFactory;
 
-/// Reads one JSON text into a tree, strictly.
+/// A strict parser from JSON text to a [Json] tree.
 public final class JsonReader {
 
-  /// The largest text taken.
   public static final int MAX_BYTES = 1 << 20;
 
   private static final int MAX_DEPTH = 64;
@@ -31,9 +30,9 @@ public final class JsonReader {
     this.parser = parser;
   }
 
-  /// The whole text as one value.
+  /// Parses a complete document.
   ///
-  /// @throws JsonFault when it is not JSON, too large or nested too deeply
+  /// @throws JsonFault if it is not valid JSON, is too large or is nested too deeply
   public static JsonDocument read(byte[] bytes) throws JsonFault {
     if (bytes.length > MAX_BYTES) {
       throw new JsonFault("too large");
@@ -64,7 +63,7 @@ public final class JsonReader {
     return new JsonDocument(value, doubledKeys);
   }
 
-  // JsonToken is Jackson's own enumeration, hence the default.
+  // Has a `default` case because JsonToken is Jackson's enum, not ours.
   private Json value(JsonToken token, String pointer, int depth) throws JsonFault {
     return switch (token) {
       case START_OBJECT -> object(pointer, deeper(depth));

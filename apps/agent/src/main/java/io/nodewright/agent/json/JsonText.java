@@ -5,8 +5,8 @@ public final class JsonText {
 
   private JsonText() {}
 
-  /// A quoted string. Escaped are quote, backslash, control characters and, since the fingerprints
-  /// are taken over this form, `<`, `>`, `&`, U+2028 and U+2029; other non-ASCII stays.
+  /// Quotes a string. Escapes quotes, backslashes and control characters, and also `<`, `>`, `&`,
+  /// U+2028 and U+2029, because step fingerprints hash this exact form. Other characters are kept.
   public static String quote(String text) {
     StringBuilder json = new StringBuilder(text.length() + 2).append('"');
     for (int i = 0; i < text.length(); i++) {

@@ -1,6 +1,6 @@
-/// JSON as a small tree: what the manifest, the version history and the interrupt data are read
-/// into. It decides only what counts as JSON: strict UTF-8, no byte order mark, no comments,
-/// nothing behind the value, at most 1 MiB and 64 levels.
+/// A small JSON tree for config.json, the version history and interrupt payloads. Parsing is
+/// strict: UTF-8 without a byte order mark, no comments, no trailing content, at most 1 MiB and 64
+/// levels of nesting.
 @NullMarked
 package io.nodewright.agent.json;
 

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// What the kernel lets this process do.
+/// The Linux capabilities of this process.
 public final class Capabilities {
 
   private static final int CAP_SYS_CHROOT = 18;
 
   private Capabilities() {}
 
-  /// Whether the process may change root. False when the kernel does not say.
+  /// Whether the process has `CAP_SYS_CHROOT`. False if that cannot be determined.
   public static boolean mayChangeRoot() {
     try {
       for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {

@@ -7,21 +7,20 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// A running child. One thread does all: it waits for output of either pipe, passes it on, and now
-/// and then asks whether the child has ended, which matters only when somebody else still holds a
-/// pipe.
+/// A running child process. A single thread polls both output pipes and periodically checks whether
+/// the child has exited, since a background process may keep the pipes open after that.
 public final class Child {
 
   private static final int BUFFER = 16 * 1024;
   private static final int LOOK_EVERY_MS = 100;
 
-  // struct pollfd: int fd, short events, short revents. A negative fd is passed over.
+  // struct pollfd: int fd, short events, short revents. poll ignores a negative fd.
   private static final int POLLFD = 8;
   private static final int EVENTS = 4;
   private static final int REVENTS = 6;
 
-  // As process 1 of a container the agent inherits what its children leave behind. A program that
-  // waits for such a process to be gone would wait for ever if nobody took its end.
+  // As PID 1 of its container, the agent must reap orphaned processes. Otherwise a program that
+  // waits for one of them to disappear would wait forever.
   private static final boolean INHERITS = ProcessHandle.current().pid() == 1;
   private static final int ANY = -1;
 
@@ -36,10 +35,9 @@ public final class Child {
     this.pipes = new int[] {stdout, stderr};
   }
 
-  /// Passes output on until the child has ended and its output with it, or `patience` after its
-  /// end.
+  /// Forwards output until the child has exited and its pipes are closed.
   ///
-  /// @param patience how long to wait for output that a process left behind by the child holds open
+  /// @param patience how long after the exit to wait for pipes that a background process holds open
   public Followed follow(Output output, Duration patience) {
     try (Arena arena = Arena.ofConfined()) {
       LibC libc = new LibC(arena);
@@ -69,7 +67,7 @@ public final class Child {
         ending = Ending.of(LibC.view(status).getInt(0));
         endedAt = System.nanoTime();
       } else if (result == 0) {
-        return; // runs on
+        return; // still running
       } else if (result < 0 && result != -ErrorNumber.EINTR) {
         throw new IllegalStateException("child lost: " + ErrorNumber.text(-result));
       }
@@ -83,7 +81,7 @@ public final class Child {
     return ending;
   }
 
-  /// Both pipes, until each is at its end.
+  /// Reads stdout and stderr until both reach end of file.
   private final class Capture {
 
     private final LibC libc;
@@ -109,7 +107,7 @@ public final class Child {
       return entriesView.getInt(0) >= 0 || entriesView.getInt(POLLFD) >= 0;
     }
 
-    /// Waits at most that long for output and passes on what is there.
+    /// Waits up to the timeout for output, and forwards whatever is available.
     void once(Output output, int milliseconds) {
       if (libc.poll(entries, pipes.length, milliseconds) <= 0) {
         return;
@@ -131,7 +129,7 @@ public final class Child {
         return;
       }
       if (lost != null) {
-        return; // read on, so that the child is not stopped by a full pipe
+        return; // keep draining so that the child does not block
       }
       bufferView.get(0, bytes, 0, count);
       try {

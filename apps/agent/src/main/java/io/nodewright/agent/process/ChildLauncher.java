@@ -7,13 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Starts a command in a changed root, with the given working directory, its own process group,
-/// umask 022, default signals, empty stdin and no descriptor but the three.
+/// Starts a command in a chroot, with the given working directory, its own process group, umask
+/// 022, default signal handling, an empty stdin and only the three standard file descriptors.
 ///
-/// Root, working directory and umask belong to a thread once it has left the process's common ones
-/// (`unshare(CLONE_FS)`). So a thread of its own leaves them, changes root and spawns; every other
-/// thread of the agent keeps its root. The decision page "The agent starts steps by system calls"
-/// tells why.
+/// After `unshare(CLONE_FS)`, a thread has its own root, working directory and umask. A dedicated
+/// thread therefore unshares, chroots and spawns, and the agent's other threads keep their root.
 public final class ChildLauncher {
 
   static final String SPAWN = "posix_spawn";
@@ -24,8 +22,7 @@ public final class ChildLauncher {
   private final LibC libc;
   private final Command command;
 
-  // Prepared before root is changed; in the changed root nothing may be loaded, linked or looked
-  // up.
+  // Allocated before the chroot, after which the JVM cannot load classes or link native code.
   private final MemorySegment container;
   private final MemorySegment root;
   private final MemorySegment workingDirectory;
@@ -37,7 +34,7 @@ public final class ChildLauncher {
   private final MemorySegment attributes;
   private final MemorySegment pid;
 
-  // Written by the starting thread, read after it has ended.
+  // Written by the launcher thread and read after joining it.
   private @Nullable String refusedCall;
   private int refusedFor;
   private @Nullable Throwable broken;
@@ -58,9 +55,7 @@ public final class ChildLauncher {
     this.pid = arena.allocate(Integer.BYTES, Integer.BYTES);
   }
 
-  /// Starts it. The caller must follow a running child to its end.
-  ///
-  /// @throws InterruptedException when the agent's own thread is interrupted
+  /// Starts the command. If it starts, the caller must wait for it with [Child#follow].
   public static Start start(Command command) throws InterruptedException {
     try (Arena arena = Arena.ofShared()) {
       return new ChildLauncher(arena, command).start();
@@ -96,7 +91,7 @@ public final class ChildLauncher {
     libc.setFlags(attributes, LibC.SPAWN_SETPGROUP | LibC.SPAWN_SETSIGDEF | LibC.SPAWN_SETSIGMASK);
     libc.setProcessGroup(attributes, 0);
     MemorySegment signals = LibC.opaque(arena);
-    libc.setSignalMask(attributes, signals); // blocks none
+    libc.setSignalMask(attributes, signals); // the empty set: no signal is blocked
     libc.fillSignalSet(signals);
     libc.setDefaultSignals(attributes, signals);
   }
@@ -109,13 +104,13 @@ public final class ChildLauncher {
     }
   }
 
-  /// Each call is made once on the container's own root first: what Java loads or links at a first
-  /// call is then loaded while its files can still be found.
+  /// Makes each call once in the container's root first, so that the JVM loads and links what the
+  /// call needs while its own files are still reachable.
   private void inChangedRoot() {
     if (refuses("unshare", libc.unshare(LibC.CLONE_FS))) {
       return;
     }
-    libc.spawn(pid, nothing, actions, attributes, arguments, environment); // refused: no such file
+    libc.spawn(pid, nothing, actions, attributes, arguments, environment); // warm-up; fails
     if (!command.root().equals("/")) {
       if (refuses("chroot", libc.chroot(container))
           || refuses("chdir", libc.chdir(container))
@@ -132,7 +127,7 @@ public final class ChildLauncher {
 
   private boolean refuses(String call, int result) {
     if (result < 0) {
-      refusedCall = call; // plain fields: in the changed root no class may be loaded
+      refusedCall = call; // primitives and strings only: classes cannot be loaded here
       refusedFor = -result;
     }
     return result < 0;
@@ -151,13 +146,13 @@ public final class ChildLauncher {
     return texts(all);
   }
 
-  /// A C array of texts, closed by a null pointer.
+  /// A null-terminated C array of strings.
   private MemorySegment texts(List<String> texts) {
     MemorySegment array = arena.allocate((texts.size() + 1L) * Long.BYTES, Long.BYTES);
     ByteBuffer pointers = LibC.view(array);
     for (String text : texts) {
       pointers.putLong(arena.allocateFrom(text).address());
     }
-    return array; // was made of zeros
+    return array; // the arena zeroed the terminator
   }
 }

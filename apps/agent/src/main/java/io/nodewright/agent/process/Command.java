@@ -5,14 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A program to start. Paths are those that the program itself sees, so with a changed root they
-/// are host paths.
+/// A program to start. Paths are as the program sees them, so in a chroot they are host paths.
 ///
-/// @param root the directory to change root into; `/` leaves root as it is
+/// @param root the directory to chroot into; `/` for no chroot
 /// @param workingDirectory absolute
 /// @param program absolute; also `argv[0]`
 /// @param arguments without `argv[0]`
-/// @param environment all of it; nothing is inherited
+/// @param environment the complete environment; nothing is inherited
 public record Command(
     String root,
     String workingDirectory,

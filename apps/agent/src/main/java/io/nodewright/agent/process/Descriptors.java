@@ -3,10 +3,10 @@ package io.nodewright.agent.process;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
-/// The descriptors of one child: an empty stdin and two pipes. All are closed on `exec`; the child
-/// gets copies as 0, 1, 2.
+/// The file descriptors for one child: an empty stdin and two pipes. All are close-on-exec; the
+/// child gets duplicates as 0, 1 and 2.
 ///
-/// @param stdin `/dev/null` of the container: the host's may be missing
+/// @param stdin the container's `/dev/null`, because the host may not have one
 record Descriptors(int stdin, int stdout, int childStdout, int stderr, int childStderr) {
 
   static Descriptors open(LibC libc, Arena arena) {

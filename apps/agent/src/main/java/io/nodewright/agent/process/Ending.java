@@ -1,15 +1,14 @@
 package io.nodewright.agent.process;
 
-/// How a child ended; the two are never mixed up.
+/// How a child process terminated. Unlike `Process.exitValue`, distinguishes signals from exit
+/// codes.
 public sealed interface Ending {
 
-  /// By itself.
   record Exited(int code) implements Ending {}
 
-  /// By a signal.
   record Killed(int signal) implements Ending {}
 
-  /// Reads the status word of `waitpid`.
+  /// Decodes the status that `waitpid` reports.
   static Ending of(int status) {
     int signal = status & 0x7f;
     return signal == 0 ? new Exited((status >> 8) & 0xff) : new Killed(signal);

@@ -1,6 +1,6 @@
 package io.nodewright.agent.process;
 
-/// Error numbers of Linux in words.
+/// Linux `errno` values and their messages.
 public final class ErrorNumber {
 
   public static final int ENOENT = 2;
@@ -10,7 +10,7 @@ public final class ErrorNumber {
 
   private ErrorNumber() {}
 
-  /// The usual English text, without the name of the constant.
+  /// A message like that of `strerror`, independent of the locale.
   public static String text(int number) {
     return switch (number) {
       case 1 -> "operation not permitted";

@@ -1,23 +1,17 @@
 package io.nodewright.agent.process;
 
-/// A child's end, and whether its output was taken whole.
-///
-/// @param ending how it ended
-/// @param capture what became of its output
+/// How a child process terminated, and whether all of its output was captured.
 public record Followed(Ending ending, Capture capture) {
 
-  /// What became of a child's output.
   public sealed interface Capture {
 
-    /// Taken to its end.
+    /// All output was captured.
     record Whole() implements Capture {}
 
-    /// A process that the child left behind still holds it; capturing stopped.
+    /// Capture stopped early, because a background process of the child kept a pipe open.
     record HeldOpen() implements Capture {}
 
-    /// It could not be passed on; the child ran on regardless.
-    ///
-    /// @param cause in words
+    /// The output could not be forwarded. The child still ran to completion.
     record Lost(String cause) implements Capture {}
   }
 }

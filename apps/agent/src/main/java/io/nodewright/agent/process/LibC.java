@@ -13,18 +13,16 @@ import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/// The calls of the C library that this package needs, one method each. A method returns what the
-/// call returns, and the negated error number where the call reports failure through `errno`. All
-/// calls are linked when the class is initialised.
+/// Bindings for the C library calls that this package needs. Each method returns the call's result,
+/// or the negated `errno` on failure. All symbols are resolved during class initialization.
 ///
-/// They share one shape and one handle: six machine words in, one out. On 64-bit Linux (x86-64 and
-/// aarch64) each argument has a register of its own, an `int` is the lower half of one, and a call
-/// ignores registers that it has no argument for. Java builds and loads a dozen classes per shape,
-/// per bound handle and per kind of memory access at every start; exact shapes cost as much time as
-/// all the rest of a run. For the same reason native memory is read and written through byte
-/// buffers ([#view]), which need no such classes.
+/// All calls share one method handle that takes six 64-bit integers and returns one. This works on
+/// x86-64 and aarch64 Linux, where each argument has its own register, an `int` is the lower half
+/// of one, and unused registers are ignored. At startup the JVM generates a dozen classes per
+/// signature, bound handle and memory access type, so exact signatures would double the duration of
+/// a run. Native memory is accessed through byte buffers ([#view]) for the same reason.
 ///
-/// Constants are those of Linux on both machine types.
+/// The constants have the same values on both architectures.
 final class LibC {
 
   static final int CLONE_FS = 0x200;
@@ -70,9 +68,9 @@ final class LibC {
   private final MemorySegment state;
   private final ByteBuffer stateView;
 
-  /// Calls from one thread.
+  /// Creates an instance for use by one thread at a time.
   ///
-  /// @param arena keeps the place of `errno`; one instance serves one thread
+  /// @param arena allocates the buffer that captures `errno`
   LibC(Arena arena) {
     this.state = arena.allocate(CALL_STATE);
     this.stateView = view(state);
@@ -122,7 +120,7 @@ final class LibC {
     return call(SIGFILLSET, set.address());
   }
 
-  /// Unlike the others: 0 or the error number itself.
+  /// Unlike the other calls, returns 0 or a positive error number.
   int spawn(
       MemorySegment pid,
       MemorySegment program,
@@ -194,7 +192,8 @@ final class LibC {
     return result < 0 ? -stateView.getInt(ERRNO) : result;
   }
 
-  // Restricted: a wrong shape corrupts memory. Every function above takes at most six words.
+  // A restricted method, because a wrong signature can corrupt memory. Every function in this class
+  // takes at most six integer or pointer arguments.
   @SuppressWarnings("restricted")
   private static MethodHandle callOfSixWords() {
     return LINKER.downcallHandle(SIX_WORDS, CAPTURE);
@@ -210,12 +209,12 @@ final class LibC {
                     "the C library has no \"" + name + "\": glibc 2.34 or newer is needed"));
   }
 
-  /// The memory as numbers of this machine.
+  /// A view of the memory in native byte order.
   static ByteBuffer view(MemorySegment memory) {
     return memory.asByteBuffer().order(ByteOrder.nativeOrder());
   }
 
-  /// Room for the structs whose layout is the C library's own business; each is far smaller.
+  /// Allocates 1 KiB for an opaque C struct, which is far more than any of them needs.
   static MemorySegment opaque(Arena arena) {
     return arena.allocate(MemoryLayout.sequenceLayout(128, JAVA_LONG));
   }

@@ -2,10 +2,9 @@ package io.nodewright.agent.process;
 
 import java.util.List;
 
-/// Names of signals.
+/// Maps Linux signal numbers to names.
 public final class SignalName {
 
-  /// The number of SIGTERM.
   public static final int SIGTERM = 15;
 
   private static final List<String> NAMES =
@@ -44,7 +43,7 @@ public final class SignalName {
 
   private SignalName() {}
 
-  /// `SIGTERM` for 15; real-time signals by number.
+  /// Returns a name such as `SIGTERM`, or `signal <number>` for real-time signals.
   public static String of(int signal) {
     return signal >= 1 && signal <= NAMES.size() ? NAMES.get(signal - 1) : "signal " + signal;
   }

@@ -1,18 +1,16 @@
 package io.nodewright.agent.process;
 
-/// What came of starting a command.
+/// The result of trying to start a command.
 public sealed interface Start {
 
-  /// It runs.
   record Running(Child child) implements Start {}
 
-  /// It does not.
+  /// A system call failed, so the command did not start.
   ///
-  /// @param call the system call that refused, e.g. `posix_spawn`
-  /// @param errorNumber why
+  /// @param call the name of that call, such as `posix_spawn`
   record Refused(String call, int errorNumber) implements Start {
 
-    /// Whether the program itself could not be executed, as opposed to the way to it.
+    /// Whether executing the program failed, rather than a preparatory call such as `chroot`.
     public boolean ofProgram() {
       return call.equals(ChildLauncher.SPAWN);
     }

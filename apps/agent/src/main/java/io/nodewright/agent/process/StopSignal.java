@@ -4,22 +4,22 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Whether the agent was asked to stop. It never stops a step: it is looked at before the next one.
+/// Records that the agent was asked to stop. It is checked between steps and never aborts a running
+/// step.
 public final class StopSignal {
 
   private final CountDownLatch raised = new CountDownLatch(1);
 
-  /// The agent was asked to stop; asking again changes nothing.
+  /// Requests a stop. Idempotent.
   public void raise() {
     raised.countDown();
   }
 
-  /// Whether it was.
   public boolean raised() {
     return raised.getCount() == 0;
   }
 
-  /// Waits until it is, at most that long; whether it was.
+  /// Waits up to the timeout for a stop request, and returns whether there was one.
   public boolean raisedWithin(Duration patience) {
     try {
       return raised.await(patience.toNanos(), TimeUnit.NANOSECONDS);

@@ -1,6 +1,6 @@
-/// Child processes by direct system calls: Java's own process API can neither change root nor tell
-/// a signal from an exit code. Decides how a child is started (root, working directory, process
-/// group, umask, descriptors), how its output is followed, and how its end is reported.
+/// Runs child processes through direct system calls, because Java's process API can neither chroot
+/// nor distinguish a signal from an exit code. Sets up the child (root, working directory, process
+/// group, umask, file descriptors), forwards its output and reports how it terminated.
 @NullMarked
 package io.nodewright.agent.process;
 

@@ -19,10 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The versions of one package that were on this host, newest first: `history/<PKG>.json`.
+/// The versions of one package that have been installed on this host, newest first. Stored in
+/// `history/<package name>.json`.
 public final class History {
 
-  /// What is recorded when a package was taken off.
+  /// The version recorded after an uninstall.
   public static final String UNINSTALLED = "uninstalled";
 
   private static final String UNKNOWN = "unknown";
@@ -33,7 +34,6 @@ public final class History {
   private final Messages messages;
   private final InstantSource clock;
 
-  /// The ledger of that package.
   public History(StateTree state, String packageName, Messages messages, InstantSource clock) {
     this.state = state;
     this.file = "history/" + packageName + ".json";
@@ -41,16 +41,14 @@ public final class History {
     this.clock = clock;
   }
 
-  /// @param time kept as it was written; older agents used another form
+  /// @param time kept as text, because older agents used a different format
   private record Entry(String version, String time) {}
 
   private record Ledger(String currentVersion, List<Entry> entries) {
     static final Ledger EMPTY = new Ledger("", List.of());
   }
 
-  /// Removes what an earlier run, killed while it wrote, left beside the ledger.
-  ///
-  /// @throws AgentFailure when a link or a file is in the directory's place
+  /// Removes the temporary files that killed runs left in the history directory.
   public void sweep() throws AgentFailure {
     try {
       state.sweep("history");
@@ -59,18 +57,17 @@ public final class History {
     }
   }
 
-  /// The version that is on the host: `unknown` without a ledger, `uninstalled` after an uninstall.
-  /// Creates nothing.
+  /// The installed version: `unknown` if there is no history, `uninstalled` after an uninstall.
   ///
-  /// @throws AgentFailure when something else is in the ledger's place
+  /// @throws AgentFailure if the history file cannot be read
   public String currentVersion() throws AgentFailure {
     String version = ledger().currentVersion();
     return version.isEmpty() ? UNKNOWN : version;
   }
 
-  /// That version, or [#UNINSTALLED], is on the host from now on.
+  /// Records a version, or [#UNINSTALLED], as the current one.
   ///
-  /// @throws AgentFailure when the ledger cannot be written
+  /// @throws AgentFailure if the history file cannot be written
   public void record(String version) throws AgentFailure {
     List<Entry> entries = new ArrayList<>();
     entries.add(new Entry(version, UtcTime.rfc3339(clock.instant())));
@@ -92,7 +89,7 @@ public final class History {
     try {
       ledger = state.read(file).flatMap(History::parse).orElse(Ledger.EMPTY);
     } catch (IOException e) {
-      // The modes that depend on the history report this.
+      // Ignored here; modes that need the history report the error.
       return List.of();
     }
     List<Instant> times = new ArrayList<>();
@@ -117,7 +114,7 @@ public final class History {
     }
   }
 
-  /// A damaged ledger is kept for people and counts as absent.
+  /// Renames a corrupt history file to `.backup` and starts an empty history.
   private Ledger setAside() throws IOException {
     String name = file.substring(file.indexOf('/') + 1) + ".backup";
     state.rename(file, name);

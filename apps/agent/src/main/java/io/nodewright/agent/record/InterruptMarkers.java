@@ -12,33 +12,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What one interrupt has done on this host, in `interrupts/flags/<RID>`: a `.complete` marker for
-/// each command that succeeded, and for a reboot a `.pending` one that holds the id of the boot it
-/// was asked in. A new resource id begins again; markers of old ones stay.
+/// The progress of one interrupt on this host, in `interrupts/flags/<resource ID>`. Each command
+/// that succeeded has a `.complete` marker. A requested reboot has a `.pending` marker that holds
+/// the boot ID at the time of the request. A new resource ID starts afresh; old markers are kept.
 ///
-/// @param resourceId RID, one path component
-/// @param type the wire type
+/// @param resourceId must be a single path component
+/// @param type the interrupt type, such as `node_restart`
 public record InterruptMarkers(
     StateTree state, String resourceId, String type, InstantSource clock) {
 
   private static final String BOOT_ID = "boot-id:";
 
-  /// The reboot that may be under way.
+  /// The content of the `.pending` marker of a reboot.
   public sealed interface Pending {
 
-    /// None was asked for.
+    /// No reboot is pending.
     record None() implements Pending {}
 
-    /// One was asked for, or was about to be, in the boot of that id.
+    /// A reboot was requested, or was about to be, while the host had this boot ID.
     record Since(String bootId) implements Pending {}
 
-    /// The marker says nothing.
+    /// The marker exists but contains no boot ID.
     record Unreadable() implements Pending {}
   }
 
-  /// Removes what an earlier run, killed while it wrote, left here.
-  ///
-  /// @throws AgentFailure when a link or a file is in a directory's place
+  /// Removes the temporary files that killed runs left in the marker directory.
   public void sweep() throws AgentFailure {
     try {
       state.sweep(directory());
@@ -47,14 +45,14 @@ public record InterruptMarkers(
     }
   }
 
-  /// Whether command `n`, counted from 0, succeeded.
+  /// Whether the command at index `n` has succeeded.
   ///
-  /// @throws AgentFailure when something that is no marker is in its place
+  /// @throws AgentFailure if the marker's path is not a regular file
   public boolean complete(int n) throws AgentFailure {
     return holds(name(n) + ".complete");
   }
 
-  /// The positions of the commands that have yet to succeed, out of `count`.
+  /// The indexes of the commands that have yet to succeed, out of `count`.
   public List<Integer> remaining(int count) throws AgentFailure {
     List<Integer> remaining = new ArrayList<>();
     for (int n = 0; n < count; n++) {
@@ -65,10 +63,9 @@ public record InterruptMarkers(
     return remaining;
   }
 
-  /// Command `n` has succeeded.
+  /// Records that the command at index `n` succeeded.
   ///
-  /// @param command as a message calls it
-  /// @throws AgentFailure when it did but could not be recorded
+  /// @param command the command line, for error messages
   public void setComplete(int n, String command) throws AgentFailure {
     set(name(n), "command \"" + command + "\"");
   }
@@ -78,12 +75,12 @@ public record InterruptMarkers(
     return holds(type + ".complete");
   }
 
-  /// An interrupt without commands is done.
+  /// Records an interrupt without commands as done.
   public void setComplete() throws AgentFailure {
     set(type, "interrupt \"" + type + "\"");
   }
 
-  /// The reboot that may be under way.
+  /// Reads the `.pending` marker.
   public Pending pending() throws AgentFailure {
     Optional<byte[]> bytes;
     try {
@@ -99,10 +96,9 @@ public record InterruptMarkers(
     return id.isEmpty() ? new Pending.Unreadable() : new Pending.Since(id);
   }
 
-  /// A reboot is about to be asked for. Once this returns, the marker outlives a host that goes
-  /// down at once.
+  /// Durably records that a reboot is about to be requested.
   ///
-  /// @param bootId of the present boot
+  /// @param bootId the current boot ID
   public void setPending(String bootId) throws AgentFailure {
     try {
       state.write(pendingFile(), (BOOT_ID + bootId + "\n").getBytes(StandardCharsets.UTF_8));
@@ -111,7 +107,7 @@ public record InterruptMarkers(
     }
   }
 
-  /// No reboot was asked for after all.
+  /// Removes the `.pending` marker, for when the reboot was not requested after all.
   public void removePending() throws AgentFailure {
     try {
       state.delete(pendingFile());
@@ -120,7 +116,7 @@ public record InterruptMarkers(
     }
   }
 
-  /// The reboot that was pending has happened.
+  /// Records that the pending reboot has happened.
   public void completePending() throws AgentFailure {
     try {
       state.rename(pendingFile(), name(0) + ".complete");

@@ -9,12 +9,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a package key last started on this host: `started/<key>`. Earlier agents ignore the file.
+/// The install or uninstall that was last started for a package key on this host. Stored in
+/// `started/<key>`, which older agents ignore.
 ///
-/// @param work the version that its markers belong to
-/// @param otherWork the latest trace of other work that the markers were already compared with
-/// @param ignoresUnowned whether markers that name no key are stale for this key, and were kept
-///   only because another key may need them
+/// @param work the operation that the key's completion markers belong to
+/// @param otherWork the time of the latest other version or uninstall that the markers have already
+///   been checked against
+/// @param ignoresUnowned whether markers without a package key are stale for this key, and were
+///   kept only because another key may need them
 record LastStart(Work work, Instant otherWork, boolean ignoresUnowned) {
 
   static final String DIRECTORY = "started";
@@ -28,7 +30,7 @@ record LastStart(Work work, Instant otherWork, boolean ignoresUnowned) {
 
   /// The installation or removal of one version.
   ///
-  /// @param version the NodeWright's; `config.json` often lags behind it
+  /// @param version the version in the NodeWright; `config.json` often lags behind it
   /// @param packageName from `config.json`
   /// @param packageVersion from `config.json`
   record Work(String version, String packageName, String packageVersion, boolean uninstall) {}
@@ -38,7 +40,7 @@ record LastStart(Work work, Instant otherWork, boolean ignoresUnowned) {
     return state.fileNames(DIRECTORY).stream().filter(key -> !DraftFiles.isDraft(key)).toList();
   }
 
-  /// A damaged record matches no version, so steps run again.
+  /// A corrupt file matches no version, so the steps run again.
   static Optional<LastStart> read(StateTree state, String key) throws IOException {
     return state
         .read(DIRECTORY + "/" + key)

@@ -2,11 +2,11 @@ package io.nodewright.agent.record;
 
 import java.util.Optional;
 
-/// The name of one log: `<base>-<time>[-<n>].log`, the time with nanoseconds or, from 6.x, without.
+/// The name of a log file: `<base>-<time>[-<n>].log`. The time has nanoseconds, except in logs from
+/// upstream's 6.x agent.
 ///
-/// @param file the whole name, without directory
-/// @param time as written
-/// @param number tells logs of the same time apart; 0 when the name has none
+/// @param file the full file name, without its directory
+/// @param number distinguishes logs with the same time; 0 if the name has none
 record LogName(String file, String time, long number) {
 
   private static final String SUFFIX = ".log";
@@ -14,7 +14,7 @@ record LogName(String file, String time, long number) {
   private static final String NANO_TIME = PLAIN_TIME + ".ddddddddd";
   private static final int MAX_DIGITS = 9;
 
-  /// Oldest first. A time without nanoseconds is the beginning of its second.
+  /// Oldest first. A time without nanoseconds sorts first within its second.
   static int byAge(LogName one, LogName other) {
     int times = one.time.compareTo(other.time);
     return times != 0 ? times : Long.compare(one.number, other.number);
@@ -25,8 +25,8 @@ record LogName(String file, String time, long number) {
     return new LogName(base + "-" + time + tail + SUFFIX, time, number);
   }
 
-  /// The log that a file is, empty if it is none of that base name. The base name is literal text,
-  /// never a pattern.
+  /// Parses a file name; empty if it is not a log with that base name. The base name is matched
+  /// literally.
   static Optional<LogName> parse(String file, String base) {
     String prefix = base + "-";
     if (!file.startsWith(prefix) || !file.endsWith(SUFFIX)) {

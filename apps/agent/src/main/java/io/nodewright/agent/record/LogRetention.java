@@ -7,15 +7,12 @@ import java.util.List;
 
 /// Keeps the newest five logs of one step.
 ///
-/// @param directory where the step's logs are
-/// @param base the step's name in the names of its logs
+/// @param base the prefix of the step's log file names
 public record LogRetention(GuardedTree logs, String directory, String base) {
 
   private static final int KEPT = 5;
 
-  /// Removes the older ones, and with each the `.err` file that 6.x wrote beside it.
-  ///
-  /// @throws IOException when one cannot be removed
+  /// Deletes older logs, along with the `.err` file that upstream's 6.x agent wrote for each.
   public void trim() throws IOException {
     List<LogName> found = all();
     found.sort(LogName::byAge);

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A step marker that any agent left in `flags/<name>/<version>`.
+/// A step's completion marker in `flags/<name>/<version>`, written by any version of the agent.
 ///
 /// @param file its path below that directory
 /// @param owner the package key that wrote it; empty for upstream's agents, which record none
@@ -63,7 +63,7 @@ record MarkerFile(String name, String version, String file, String owner, Instan
     return files;
   }
 
-  /// Empty if another package's agent has just removed it.
+  /// Empty if another package's agent has just removed the file.
   private static Optional<MarkerFile> read(
       StateTree state, String name, String version, String file) throws IOException {
     String path = "flags/" + name + "/" + version + "/" + file;

@@ -12,17 +12,17 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 
-/// The two names under which a step's completion is recorded. Both are made of the configured
-/// arguments, before `env:` is resolved.
+/// The two file names of a step's completion marker. Both are derived from the configured
+/// arguments, before `env:` references are resolved.
 ///
-/// @param legacy the 6.x name; a `/` in its base64 part makes a sub-directory
-/// @param fingerprint hex SHA-256 over path, arguments, return codes, env and on_host
+/// @param legacy the name used by upstream's 6.x agent; a `/` in its base64 part creates a
+///   subdirectory
+/// @param fingerprint hex SHA-256 of the path, arguments, return codes, env and on_host
 /// @param fingerprintFile `<basename>-<fingerprint>.flag`
 public record MarkerNames(String legacy, String fingerprint, String fingerprintFile) {
 
   private static final int MAX_COMPONENT = 255;
 
-  /// The names of that step.
   public static MarkerNames of(Step step) {
     String configured =
         PythonNotation.texts(step.arguments()) + "_" + PythonNotation.numbers(step.returnCodes());
@@ -31,7 +31,8 @@ public record MarkerNames(String legacy, String fingerprint, String fingerprintF
     return new MarkerNames(legacy, fingerprint, step.baseName() + "-" + fingerprint + ".flag");
   }
 
-  /// Whether the file system can hold the name; a longer one is not written at all.
+  /// Whether every path component fits the file system's length limit. Longer names are not
+  /// written.
   static boolean fits(String name) {
     return Arrays.stream(name.split("/", -1))
         .allMatch(component -> utf8(component).length <= MAX_COMPONENT);

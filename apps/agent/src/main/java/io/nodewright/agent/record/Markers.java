@@ -13,10 +13,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/// The completion markers of one package version, in `flags/<PKG>/<VER>`. They are shared with
-/// agents of the 6.x and 7.x lines, whose markers lack the lines that name fingerprint and package
-/// key. If another key that uses the same package version has the shared names, a step gets one
-/// marker with the key in its name instead.
+/// The completion markers of one package version, in `flags/<name>/<version>`. Compatible with
+/// upstream's 6.x and 7.x agents, whose markers record no fingerprint or package key. If another
+/// package key already owns a step's usual marker names, the step gets a single marker with this
+/// key in its name.
 public final class Markers {
 
   private static final String FINGERPRINT = "fingerprint: ";
@@ -27,9 +27,9 @@ public final class Markers {
   private final String packageKey;
   private final InstantSource clock;
 
-  /// The markers of that package version.
+  /// Opens the markers of the version in `config`.
   ///
-  /// @param packageKey KEY; two keys may share one package name and version
+  /// @param packageKey the package's key in the NodeWright; two keys may share a name and version
   public Markers(StateTree state, PackageConfig config, String packageKey, InstantSource clock) {
     this.state = state;
     this.directory = "flags/" + config.name() + "/" + config.version() + "/";
@@ -37,9 +37,9 @@ public final class Markers {
     this.clock = clock;
   }
 
-  /// Whether the step is recorded as done, by either marker.
+  /// Whether any marker records the step as done.
   ///
-  /// @throws AgentFailure when something that is no marker is in a marker's place
+  /// @throws AgentFailure if a marker's path is not a regular file
   public boolean present(Step step) throws AgentFailure {
     MarkerNames names = MarkerNames.of(step);
     try {
@@ -50,9 +50,7 @@ public final class Markers {
     }
   }
 
-  /// Records the step as done, under both names or not at all.
-  ///
-  /// @throws AgentFailure when it is done but could not be recorded
+  /// Records the step as done under both marker names, or under neither if a write fails.
   public void set(Step step) throws AgentFailure {
     MarkerNames names = MarkerNames.of(step);
     byte[] content = content(step, names).getBytes(StandardCharsets.UTF_8);
@@ -77,10 +75,8 @@ public final class Markers {
     }
   }
 
-  /// Writes the marker that a run which was killed between its two did not come to: an agent of the
-  /// 7.x line looks at one of them only. What an older agent left stays as it is.
-  ///
-  /// @throws AgentFailure when it could not be written
+  /// Writes the fingerprint marker if a run was killed after writing only the legacy one, because
+  /// upstream's 7.x agent reads just one of the two. Markers from older agents are left alone.
   public void complete(Step step) throws AgentFailure {
     MarkerNames names = MarkerNames.of(step);
     try {
@@ -126,7 +122,7 @@ public final class Markers {
         : owner.equals(packageKey);
   }
 
-  /// Whether the line has that value; an older agent's marker has no such line and counts.
+  /// Whether the field has that value or is absent, as it is in the markers of older agents.
   private static boolean lineIs(String text, String name, String value) {
     return text.lines().noneMatch(line -> line.startsWith(name) && !line.equals(name + value));
   }

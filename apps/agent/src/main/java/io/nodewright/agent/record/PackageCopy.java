@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A directory `<key>-<version>-<uid>-<generation>`, into which a Job copies the package before any
-/// agent starts. It names the package key, which upstream's markers and the history do not, and it
-/// exists even if the first step failed.
+/// A directory `<key>-<version>-<uid>-<generation>`, into which a Job copies the package before the
+/// agent starts. Unlike upstream's markers and the history file, it identifies the package key, and
+/// it exists even if the first step failed.
 ///
 /// @param copied when a Job last wrote its `config.json`
 record PackageCopy(String directory, String key, String version, Instant copied) {

@@ -10,29 +10,23 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Files in `flags` that people and other programs look at: `START`, `check_results`,
-/// `<mode>_ALL_CHECKED`. All packages of a NodeWright share them and the last writer wins, so
-/// nothing here decides by them.
+/// Informational files in `flags` for users and other programs: `START`, `check_results` and
+/// `<mode>_ALL_CHECKED`. All packages of a NodeWright overwrite the same files, so the agent never
+/// relies on them.
 public final class RunFlags {
 
   private static final byte[] EMPTY = {};
 
   private final GuardedTree state;
 
-  /// The files below that state directory.
   public RunFlags(GuardedTree state) {
     this.state = state;
   }
 
-  /// One line of `check_results`.
-  ///
-  /// @param path the step's
-  /// @param failed as written: `True` means failed
+  /// One line of `check_results`: a step path, followed by `True` if the check failed.
   public record CheckResult(String path, boolean failed) {}
 
-  /// Removes what an earlier run, killed while it wrote, left here and among the markers.
-  ///
-  /// @throws AgentFailure when a link or a file is in a directory's place
+  /// Removes the temporary files that killed runs left anywhere below `flags`.
   public void sweep() throws AgentFailure {
     try {
       state.sweep("flags");
@@ -41,12 +35,12 @@ public final class RunFlags {
     }
   }
 
-  /// A run has passed validation and begins.
+  /// Writes `START`, which shows that a run has passed validation.
   public void started() throws AgentFailure {
     write("START", EMPTY);
   }
 
-  /// Checks begin: what an earlier run claimed no longer holds.
+  /// Removes the `<mode>_ALL_CHECKED` file of an earlier run.
   public void checksBegin(Mode mode) throws AgentFailure {
     try {
       state.delete("flags/" + allChecked(mode));
@@ -55,7 +49,7 @@ public final class RunFlags {
     }
   }
 
-  /// Writes the results in the order of the steps.
+  /// Writes `check_results`, in step order.
   public void checkResults(List<CheckResult> results) throws AgentFailure {
     List<String> lines = new ArrayList<>();
     for (CheckResult result : results) {
@@ -64,7 +58,7 @@ public final class RunFlags {
     write("check_results", String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
   }
 
-  /// Every check of the mode passed.
+  /// Writes `<mode>_ALL_CHECKED`.
   public void allChecksPassed(Mode mode) throws AgentFailure {
     write(allChecked(mode), EMPTY);
   }

@@ -14,16 +14,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Removes the markers of a package key that no longer describe the host: those of other versions,
-/// and those that were written before another version or an uninstall started.
+/// Removes the completion markers of a package key that no longer describe the host: those of other
+/// versions, and those written before another version or an uninstall started.
 ///
-/// Markers are removed first and the start is recorded last, before any step runs. A run that is
-/// killed in between leaves the next one with the same decision.
+/// Markers are removed first and [LastStart] is written last, before any step runs. If a run is
+/// killed in between, the next run reaches the same decision.
 public record StaleMarkers(StateTree state, PackageConfig config, ResourceId id, History history) {
 
-  /// Prepares the markers for work in that mode. An uninstall removes all of them.
+  /// Removes stale markers before a run in that mode. An uninstall removes all of the key's
+  /// markers.
   ///
-  /// @throws AgentFailure when a marker cannot be removed or the start cannot be recorded
+  /// @throws AgentFailure if a marker cannot be removed or the start cannot be recorded
   public void removeBefore(Mode mode) throws AgentFailure {
     try {
       state.sweep(LastStart.DIRECTORY);
@@ -37,7 +38,7 @@ public record StaleMarkers(StateTree state, PackageConfig config, ResourceId id,
     LastStart last =
         LastStart.read(state, id.packageKey()).orElse(new LastStart(work, Instant.EPOCH, false));
     List<MarkerFile> markers = new ArrayList<>(MarkerFile.all(state));
-    // Oldest first, so that a marker outlives the ones that it proves stale.
+    // Delete oldest first: a newer marker may be the evidence that an older one is stale.
     markers.sort(Comparator.comparing(MarkerFile::written));
     Traces traces = new Traces(state, config, id, history, markers);
     Instant validFrom = validFrom(work, last, traces.otherWork(markers));
@@ -61,8 +62,8 @@ public record StaleMarkers(StateTree state, PackageConfig config, ResourceId id,
     }
   }
 
-  /// Markers of this version that are older than the result are stale. Each trace is compared once,
-  /// so a clock that was set back cannot make every retry repeat its steps.
+  /// The time before which this version's markers are stale. Each `otherWork` time is applied only
+  /// once, so a clock that was set back cannot make every retry repeat its steps.
   private static Instant validFrom(LastStart.Work work, LastStart last, Instant otherWork) {
     if (work.uninstall() || !last.work().equals(work)) {
       return Instant.MAX;

@@ -4,26 +4,25 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
 
-/// Where one run's output is kept.
+/// The log file for the output of one step or interrupt.
 public sealed interface StepLog {
 
-  /// Takes output as it comes, unchanged.
   void write(byte[] bytes, int count) throws IOException;
 
-  /// The output is complete; what older runs left is trimmed.
+  /// Closes the log and deletes old ones.
   ///
-  /// @throws IOException when old logs cannot be removed, or this one not be closed
+  /// @throws IOException if either fails
   void close() throws IOException;
 
-  /// The host path of the log, empty when none is kept.
+  /// The host path of the log; empty if logging is disabled.
   Optional<String> hostPath();
 
-  /// Logs are switched off: nothing is kept, no directory made.
+  /// Discards output. Used when log files are disabled.
   record Off() implements StepLog {
 
     @Override
     public void write(byte[] bytes, int count) {
-      // switched off
+      // logging is disabled
     }
 
     @Override
@@ -37,11 +36,9 @@ public sealed interface StepLog {
     }
   }
 
-  /// A file on the host.
+  /// Writes to a file on the host.
   ///
-  /// @param path the host path
-  /// @param file open for writing
-  /// @param retention trims what older runs left
+  /// @param path a host path
   record Kept(String path, OutputStream file, LogRetention retention) implements StepLog {
 
     @Override

@@ -9,24 +9,23 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.time.InstantSource;
 
-/// Opens the logs of one package version, in `<SKYHOOK_LOG_DIR>/<PKG>/<VER>`.
+/// Opens the logs of one package version, in `<SKYHOOK_LOG_DIR>/<name>/<version>`.
 ///
-/// @param directory below the log root, e.g. `tuning/1.1.6`
-/// @param on false: no log file, no log directory
+/// @param directory relative to the log root, such as `tuning/1.1.6`
+/// @param on if false, no log file or directory is created
 public record StepLogs(GuardedTree logs, String directory, boolean on, InstantSource clock) {
 
-  /// A new log for a step.
+  /// Creates a log for a step.
   ///
-  /// @param path the step's; keeps its sub-directories
-  /// @throws AgentFailure when it cannot be made; the step must not run then
+  /// @param path the step's path; its subdirectories are mirrored in the log directory
+  /// @throws AgentFailure if the log cannot be created, in which case the step must not run
   public StepLog openForStep(String path) throws AgentFailure {
     return open(path, "step \"" + path + "\"");
   }
 
-  /// A new log for an interrupt, in `interrupts`.
+  /// Creates a log for an interrupt, in the `interrupts` subdirectory.
   ///
-  /// @param type the wire type
-  /// @throws AgentFailure when it cannot be made; no command must run then
+  /// @throws AgentFailure if the log cannot be created, in which case no command may run
   public StepLog openForInterrupt(String type) throws AgentFailure {
     return open("interrupts/" + type, "interrupt \"" + type + "\"");
   }
@@ -52,12 +51,12 @@ public record StepLogs(GuardedTree logs, String directory, boolean on, InstantSo
       try {
         return new StepLog.Kept(logs.shown(file), logs.create(file), retention);
       } catch (FileAlreadyExistsException e) {
-        number++; // another package's agent took the name
+        number++; // another agent took the name
       }
     }
   }
 
-  /// 0 when no log has that time, else one more than the highest number seen.
+  /// 0 if no log has that timestamp; otherwise one more than the highest suffix in use.
   private static long numberAfter(LogRetention retention, String time) throws IOException {
     long next = 0;
     for (LogName name : retention.all()) {

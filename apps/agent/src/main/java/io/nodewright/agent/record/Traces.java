@@ -13,8 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// What the files on a host show about the past of one package key. Earlier agents keep no
-/// [LastStart], so this is the only evidence of what they ran.
+/// Infers what a package key ran in the past from the markers, package copies and history on the
+/// host. Older agents write no [LastStart], so these files are the only evidence of their runs.
 final class Traces {
 
   private final PackageConfig config;
@@ -40,7 +40,7 @@ final class Traces {
     this.nameShared = otherKeyHasMarker(markers) || otherKeyStarted(state) || otherKeyCopied(state);
   }
 
-  /// Whether the marker can only be this key's.
+  /// Whether the marker certainly belongs to this package key.
   boolean own(MarkerFile marker) {
     return marker.owner().isEmpty()
         ? !nameShared && marker.name().equals(config.name())
@@ -115,7 +115,7 @@ final class Traces {
   }
 
   private boolean otherKeyCopied(StateTree state) {
-    // Every generation leaves a copy; one of each version is enough.
+    // Every generation leaves a copy, but reading one per version is enough.
     Set<String> read = new HashSet<>();
     for (PackageCopy copy : copies) {
       String version = copy.key() + " " + copy.version();

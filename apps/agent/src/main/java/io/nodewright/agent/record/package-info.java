@@ -1,6 +1,5 @@
-/// What a run leaves on the host: completion markers, the version history, the results of checks,
-/// and logs. Decides by which marker a step counts as done, and in which form later runs, older
-/// agents and people find it all again.
+/// The agent's records on the host: completion markers, version history, check results and logs.
+/// Decides when a step counts as done, and keeps the file formats compatible with older agents.
 @NullMarked
 package io.nodewright.agent.record;
 

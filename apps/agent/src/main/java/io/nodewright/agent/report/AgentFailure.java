@@ -2,7 +2,7 @@ package io.nodewright.agent.report;
 
 import java.util.List;
 
-/// Why a run ends with exit code 1. Found anywhere, printed once, by `Agent`.
+/// A failure that ends the run with exit code 1. Only `Agent` prints it.
 public final class AgentFailure extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -16,28 +16,28 @@ public final class AgentFailure extends Exception {
     this.details = List.copyOf(details);
   }
 
-  /// A failure whose text says everything, the phase included.
+  /// A failure with this exact message.
   public static AgentFailure of(String text) {
     return new AgentFailure(text, List.of());
   }
 
-  /// A failure of one step: the text is led by `step "<path>"`.
+  /// A step failure. The message is prefixed with `step "<path>"`.
   public static AgentFailure ofStep(String path, String text, List<Detail> details) {
     String name = "step \"" + path + "\"";
     return new AgentFailure(text.startsWith(name) ? text : name + ": " + text, details);
   }
 
-  /// A failure of one interrupt: the text is led by `interrupt "<type>"`.
+  /// An interrupt failure. The message is prefixed with `interrupt "<type>"`.
   public static AgentFailure ofInterrupt(String type, String text, List<Detail> details) {
     return new AgentFailure("interrupt \"" + type + "\": " + text, details);
   }
 
-  /// The cause in one line, phase first.
+  /// The one-line message.
   public String text() {
     return text;
   }
 
-  /// Stage, step, code and the like, in the order in which they are printed.
+  /// Log fields such as the stage, step and exit code, in print order.
   public List<Detail> details() {
     return details;
   }

@@ -9,12 +9,12 @@ import java.nio.file.FileSystemLoopException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/// An `IOException` in words. Java's own message is often the bare file name.
+/// Turns an `IOException` into a readable cause. The JDK's message is often only the file name.
 public final class Causes {
 
   private Causes() {}
 
-  /// What went wrong, e.g. `no such file or directory`; never a stack trace.
+  /// Returns a short phrase such as `no such file or directory`.
   public static String of(IOException e) {
     return switch (e) {
       case NoSuchFileException _ -> "no such file or directory";

@@ -10,9 +10,9 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 
-/// The agent's own voice: `time=<RFC 3339 UTC> level=<INFO|WARN|ERROR> msg="…" key="…"`, one line
-/// each, on stderr. Text is printed verbatim, quotes included, so that a search for it finds it;
-/// what would break the line (line ends, control characters) is escaped.
+/// The agent's log on stderr. Each message is one line: `time=<RFC 3339 UTC>
+/// level=<INFO|WARN|ERROR> msg="…" key="…"`. Control characters are escaped, but quotes in the
+/// message are not, so that users can search for the exact text.
 public final class Messages {
 
   private static final int TERMINATION_LOG_BYTES = 4096;
@@ -21,31 +21,29 @@ public final class Messages {
   private final InstantSource clock;
   private final Path terminationLog;
 
-  /// Speaks on that stream.
+  /// Creates a log on the given stream.
   ///
-  /// @param terminationLog `/dev/termination-log`; written only when it exists
+  /// @param terminationLog normally `/dev/termination-log`; written only if it exists
   public Messages(OutputStream stderr, InstantSource clock, Path terminationLog) {
     this.stderr = stderr;
     this.clock = clock;
     this.terminationLog = terminationLog;
   }
 
-  /// Something happened that an operator may want to know.
   public void info(String text, Detail... details) {
     line("INFO", text, List.of(details));
   }
 
-  /// Something is odd, the run goes on.
   public void warn(String text, Detail... details) {
     line("WARN", text, List.of(details));
   }
 
-  /// Something is broken but set aside, the run goes on (a damaged ledger).
+  /// Logs an error that does not end the run, such as a corrupt history file.
   public void error(String text, Detail... details) {
     line("ERROR", text, List.of(details));
   }
 
-  /// The one ERROR line of a failed run, and the same cause in the termination log.
+  /// Logs the cause of a failed run, and writes it to the container's termination log.
   public void failed(AgentFailure failure) {
     line("ERROR", failure.text(), failure.details());
     if (!Files.exists(terminationLog)) {
@@ -64,7 +62,7 @@ public final class Messages {
     }
   }
 
-  /// A usage error's lines: plain text, no log format.
+  /// Prints text without the log format, for usage errors.
   public void plain(String text) {
     print(text + "\n");
   }
@@ -82,7 +80,7 @@ public final class Messages {
       stderr.write(text.getBytes(StandardCharsets.UTF_8));
       stderr.flush();
     } catch (IOException e) {
-      // Nobody reads stderr any more; the exit code and the termination log still speak.
+      // stderr is closed. The exit code and the termination log still report the outcome.
       return;
     }
   }
@@ -94,7 +92,7 @@ public final class Messages {
     }
   }
 
-  /// At most 4096 bytes, not ending inside a character.
+  /// Truncates to at most 4096 bytes of UTF-8 without splitting a character.
   private static byte[] cut(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     int end = Math.min(bytes.length, TERMINATION_LOG_BYTES);

@@ -1,11 +1,11 @@
 package io.nodewright.agent.report;
 
-/// Text that stays on one line whatever it holds.
+/// Escapes text so that it fits on one log line.
 public final class OneLine {
 
   private OneLine() {}
 
-  /// Line ends, control characters and half characters as escapes; all else as it is.
+  /// Escapes line breaks, control characters and unpaired surrogates.
   public static String of(String text) {
     StringBuilder line = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i++) {

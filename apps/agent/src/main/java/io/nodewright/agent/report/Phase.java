@@ -1,6 +1,6 @@
 package io.nodewright.agent.report;
 
-/// The part of a run that failed; an ERROR names it first.
+/// The part of a run that failed. Its label prefixes the error message.
 public enum Phase {
   PACKAGE_DATA("package data"),
   CONFIG("config.json"),
@@ -16,8 +16,7 @@ public enum Phase {
     this.label = label;
   }
 
-  /// A failure of this phase. A text that begins with the phase's own words is not given them
-  /// twice.
+  /// Creates a failure prefixed with this phase's label, unless the text already starts with it.
   public AgentFailure failure(String text) {
     return AgentFailure.of(text.startsWith(label) ? text : label + ": " + text);
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Instants as text, always UTC and plain digits, whatever `TZ` and `LANG` say.
+/// Formats and parses timestamps in UTC, regardless of `TZ` and `LANG`.
 public final class UtcTime {
 
   private static final Pattern RECORDED =
@@ -29,7 +29,8 @@ public final class UtcTime {
     return digits(text, time.getNano(), 9).append('Z').toString();
   }
 
-  /// Reads a time that any agent wrote. The 6.x line may use a space for `T` and omit the offset.
+  /// Parses a timestamp written by any version of the agent. Upstream's 6.x agent may use a space
+  /// for `T` and omit the offset.
   public static Optional<Instant> parse(String text) {
     Matcher time = RECORDED.matcher(text.strip());
     if (!time.matches()) {
@@ -49,7 +50,7 @@ public final class UtcTime {
     }
   }
 
-  /// The time in a log's name: `2026-06-30-193456.123456789`.
+  /// The format used in log file names: `2026-06-30-193456.123456789`.
   public static String forLogName(Instant instant) {
     LocalDateTime time = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
     StringBuilder text = date(time).append('-');

@@ -1,6 +1,6 @@
-/// What the agent says: one line per message on stderr, one ERROR line for a failed run, and the
-/// same cause in the container's termination log. An [io.nodewright.agent.report.AgentFailure]
-/// carries that cause from the place that found it to the one place that prints it.
+/// The agent's logging and error reporting. A failed run logs one ERROR line on stderr and writes
+/// the same cause to the container's termination log. [io.nodewright.agent.report.AgentFailure]
+/// carries that cause to the one place that prints it.
 @NullMarked
 package io.nodewright.agent.report;
 

@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// What the environment tells the agent. `SKYHOOK_AGENT_BUFFER_LIMIT` is accepted without effect.
+/// The agent's settings, from environment variables. `SKYHOOK_AGENT_BUFFER_LIMIT` is ignored.
 ///
 /// @param rootDir `SKYHOOK_ROOT_DIR`, a host path
 /// @param logDir `SKYHOOK_LOG_DIR`, a host path
-/// @param dataDir `SKYHOOK_DATA_DIR`, a path in the container; checked to be absolute only after
-///   the banner
-/// @param notBoolean names of variables that are neither `true` nor `false` and were taken as false
+/// @param dataDir `SKYHOOK_DATA_DIR`, a container path; validated only after the banner is printed
+/// @param notBoolean the boolean variables that had an invalid value and were treated as false
 public record AgentSettings(
     ResourceId resourceId,
     String rootDir,
@@ -24,7 +23,7 @@ public record AgentSettings(
     RootMode rootMode,
     List<String> notBoolean) {
 
-  /// The variable that is named in warnings about completion markers.
+  /// The variable that makes steps run even if they have a completion marker.
   public static final String ALWAYS_RUN = "OVERLAY_ALWAYS_RUN_STEP";
 
   private static final String ROOT_DIR = "SKYHOOK_ROOT_DIR";
@@ -36,9 +35,9 @@ public record AgentSettings(
     notBoolean = List.copyOf(notBoolean);
   }
 
-  /// Reads all variables.
+  /// Parses the environment.
   ///
-  /// @throws AgentFailure for the first variable that cannot be used
+  /// @throws AgentFailure for the first invalid variable
   public static AgentSettings from(Map<String, String> environment) throws AgentFailure {
     List<String> notBoolean = new ArrayList<>();
     return new AgentSettings(
@@ -53,9 +52,6 @@ public record AgentSettings(
         notBoolean);
   }
 
-  /// Refuses a relative data directory.
-  ///
-  /// @throws AgentFailure naming it
   public void requireAbsoluteDataDirectory() throws AgentFailure {
     if (!dataDir.startsWith("/")) {
       throw AgentFailure.of(DATA_DIR + " \"" + dataDir + "\" is not an absolute path");

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The container's environment without what belongs to the product's own runtime: what a step or an
-/// interrupt command starts from.
+/// Computes the base environment for steps and interrupt commands: the container's environment
+/// without the variables that belong to the agent's Java runtime.
 ///
-/// The image lists the values it set itself in `NODEWRIGHT_AGENT_OWN_ENV`, as `NAME=value` parts
-/// separated by `;`. A runtime variable is taken away when its value is the listed one; another
-/// value came from the package. Without the list nobody can tell, and all of them are taken away.
-/// `PATH` in the list names the product's own directories.
+/// The image lists the variables that it sets in `NODEWRIGHT_AGENT_OWN_ENV`, as `NAME=value` pairs
+/// separated by `;`. A variable is removed if it still has the listed value; any other value came
+/// from the package. Without that list, all Java runtime variables are removed. A `PATH` entry in
+/// the list names the directories to remove from `PATH`.
 public final class ContainerEnvironment {
 
   private static final String OWN = "NODEWRIGHT_AGENT_OWN_ENV";
@@ -41,7 +41,7 @@ public final class ContainerEnvironment {
     Map<String, String> restored = new LinkedHashMap<>(environment);
     if (restored.remove(LAUNCHED) != null) {
       restored.remove("LC_ALL");
-      restored.putIfAbsent(OWN, ""); // the image sets no runtime variables of its own
+      restored.putIfAbsent(OWN, ""); // the image sets no runtime variables
       environment.forEach(
           (name, value) -> {
             if (name.startsWith(SAVED)) {
@@ -53,10 +53,9 @@ public final class ContainerEnvironment {
     return restored;
   }
 
-  /// What steps may see of the environment.
+  /// The environment that steps inherit.
   ///
-  /// @param environment the agent's own environment
-  /// @param javaHome where the running Java lies; its directories leave `PATH`
+  /// @param javaHome the running JVM's home; directories below it are removed from `PATH`
   public static Map<String, String> forSteps(Map<String, String> environment, String javaHome) {
     String list = environment.get(OWN);
     Map<String, String> own = ownValues(list);

@@ -3,21 +3,20 @@ package io.nodewright.agent.settings;
 import io.nodewright.agent.report.AgentFailure;
 import org.jspecify.annotations.Nullable;
 
-/// `SKYHOOK_RESOURCE_ID` taken apart: `<id>_<package>_<version>`. The package part is the map key
-/// in the resource and may hold `_`; the id part ends at the first `_`, the version begins after
-/// the last.
+/// The parsed `SKYHOOK_RESOURCE_ID`: `<id>_<package>_<version>`. The package part may contain `_`,
+/// so the ID ends at the first underscore and the version starts after the last.
 ///
 /// @param text the whole value
-/// @param packageKey the package's key in the resource; a single path component
+/// @param packageKey the package's key in the NodeWright; a single path component
 /// @param version a single path component
 public record ResourceId(String text, String packageKey, String version) {
 
   private static final String NAME = "SKYHOOK_RESOURCE_ID";
 
-  /// Takes the value of the variable apart.
+  /// Parses the variable's value.
   ///
-  /// @param value null when the variable is not set
-  /// @throws AgentFailure naming the wrong part
+  /// @param value null if the variable is not set
+  /// @throws AgentFailure naming the invalid part
   public static ResourceId parse(@Nullable String value) throws AgentFailure {
     String text = value == null ? "" : value;
     int first = text.indexOf('_');
@@ -31,10 +30,8 @@ public record ResourceId(String text, String packageKey, String version) {
     return id;
   }
 
-  /// An interrupt keeps its markers in a directory of this name, so the whole text must be one path
-  /// component.
-  ///
-  /// @throws AgentFailure when it is not
+  /// Requires the whole ID to be a single path component, because an interrupt uses it as the name
+  /// of its marker directory.
   public void requireOneComponent() throws AgentFailure {
     requireComponent("the value", text);
   }

@@ -1,9 +1,9 @@
 package io.nodewright.agent.settings;
 
-/// How the agent enters the host.
+/// How steps access the host's file system.
 public enum RootMode {
-  /// Root is changed into ROOT for on-host steps: every real node.
+  /// On-host steps run chrooted into the host. Used on every real node.
   CHROOT,
-  /// Root is never changed and on-host steps run with prefixed paths: sandbox nodes and tests only.
+  /// No chroot; host paths are prefixed with the host mount instead. For sandbox nodes and tests.
   PREFIX
 }

@@ -1,6 +1,6 @@
-/// What the container's environment says: the agent's own settings, parsed once, the resource id,
-/// and the part of the environment that a step may see. Decides defaults, what a malformed value
-/// means, and which variables belong to the product's own runtime.
+/// Parses the container's environment into the agent's settings, the resource ID and the
+/// environment for steps. Defines the defaults, the handling of malformed values, and which
+/// variables are hidden from steps.
 @NullMarked
 package io.nodewright.agent.settings;
 

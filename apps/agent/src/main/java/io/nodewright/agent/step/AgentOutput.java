@@ -5,9 +5,7 @@ import io.nodewright.agent.record.StepLog;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/// A child's output on the agent's own streams, apart, and both in its log; byte for byte.
-///
-/// @param log takes both
+/// Forwards a child's stdout and stderr unchanged to the agent's own, and copies both to a log.
 public record AgentOutput(OutputStream stdout, OutputStream stderr, StepLog log) implements Output {
 
   @Override

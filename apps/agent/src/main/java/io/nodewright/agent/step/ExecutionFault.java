@@ -12,8 +12,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/// Says why the kernel did not execute a program. Its error number alone misleads: "no such file"
-/// most often means the interpreter.
+/// Explains why the kernel could not execute a program. The `errno` alone is misleading: "no such
+/// file" usually refers to the interpreter.
 final class ExecutionFault {
 
   private static final int HEAD = 256;

@@ -17,7 +17,7 @@ import io.nodewright.agent.settings.AgentSettings;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One mode of one package, from the valid config to the record of its end.
+/// Runs one mode of a validated package and records the result.
 ///
 /// @param alwaysRun `OVERLAY_ALWAYS_RUN_STEP`
 public record PackageRun(
@@ -32,12 +32,10 @@ public record PackageRun(
     Messages messages,
     StopSignal stop) {
 
-  /// Runs it; the first failure ends it, but one check does not stop the next.
-  ///
-  /// @throws AgentFailure the cause of exit code 1
+  /// Runs the steps. A check mode runs all of them; any other mode stops at the first failure.
   public void run() throws AgentFailure {
     if (!mode.uninstalls()) {
-      // Files first: a package that is refused for them changes nothing on the host.
+      // Checked first, so that a package with missing files changes nothing on the host.
       ExpectedFiles.require(context.root(), context.copy(), config.expectedConfigFiles());
     }
     sweep();
@@ -59,7 +57,7 @@ public record PackageRun(
     }
   }
 
-  /// What an earlier run was writing when it was killed.
+  /// Removes the temporary files of killed runs.
   private void sweep() throws AgentFailure {
     flags.sweep();
     history.sweep();

@@ -11,21 +11,16 @@ import io.nodewright.agent.report.Messages;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Starts one program, a step's or an interrupt's, and follows it to its end.
-///
-/// @param context what all programs of the run share
+/// Runs one step or interrupt command and waits for it to exit.
 public record ProgramRun(StepContext context, Messages messages) {
 
-  /// How long output may be held open by a process that a program left behind.
+  /// How long to wait for a background process to close the output of a program that has exited.
   private static final Duration HELD_OUTPUT = Duration.ofSeconds(2);
 
-  /// Runs it.
+  /// Runs the program.
   ///
-  /// @param program how to start it
-  /// @param file where the agent sees the program, to tell why it cannot be executed
-  /// @param place where it runs
-  /// @param subject what messages call it, e.g. `step="a.sh"`
-  /// @param log takes its output
+  /// @param file its path in the container, used to diagnose why it cannot be executed
+  /// @param subject identifies it in log messages, such as `step="a.sh"`
   public StepOutcome run(Command program, Path file, StepRoot place, Detail subject, StepLog log) {
     Start start;
     try {

@@ -15,15 +15,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One step of a mode with all that belongs to it: header, log, run, record of success, trimming of
-/// old logs.
+/// The full lifecycle of one step: prints its header, opens its log, runs it, records success and
+/// deletes old logs.
 record SingleStep(Mode mode, StepRun stepRun, StepLogs logs, Messages messages) {
 
-  /// Checks leave no marker.
+  /// Check steps write no completion marker.
   static final SuccessRecord NOTHING_TO_RECORD = () -> {};
 
-  /// Records success; done before the log is closed, so that a step that succeeded is never
-  /// forgotten.
+  /// Records that a step succeeded. Called before the log is closed, so that a log error cannot
+  /// lose the result.
   @FunctionalInterface
   interface SuccessRecord {
     void write() throws AgentFailure;
@@ -31,13 +31,13 @@ record SingleStep(Mode mode, StepRun stepRun, StepLogs logs, Messages messages) 
 
   /// Runs the step.
   ///
-  /// @throws StepFailed when it did not succeed
-  /// @throws AgentFailure when the host cannot take its log or its record
+  /// @throws StepFailed if the step fails
+  /// @throws AgentFailure if its log or completion marker cannot be written
   void run(Step step, SuccessRecord record) throws AgentFailure, StepFailed {
     printHeader(step);
     switch (stepRun.prepare(step)) {
       case StepRun.Prepared.Unready(var outcome) ->
-          throw failed(step, outcome, new StepLog.Off()); // nothing executed, no log file
+          throw failed(step, outcome, new StepLog.Off()); // never started, so no log
       case StepRun.Prepared.Ready ready -> run(step, ready, record);
     }
   }
@@ -75,7 +75,7 @@ record SingleStep(Mode mode, StepRun stepRun, StepLogs logs, Messages messages) 
     }
   }
 
-  /// The step's own failure is the cause that counts; trouble with its log is only mentioned.
+  /// Only warns if the log cannot be closed, so that the original failure stays the reported cause.
   private void closeQuietly(StepLog log) {
     try {
       log.close();

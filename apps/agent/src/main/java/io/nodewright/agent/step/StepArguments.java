@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The arguments of a step.
+/// The result of resolving a step's arguments.
 public sealed interface StepArguments {
 
-  /// All known. May hold secrets: for the program alone, never for a message.
+  /// The final arguments. They may contain secrets and must never be logged.
   record Resolved(List<String> values) implements StepArguments {
     public Resolved {
       values = List.copyOf(values);
@@ -24,13 +24,13 @@ public sealed interface StepArguments {
 
   /// Some `env:` arguments name variables that are not set.
   ///
-  /// @param names each once, in order of use
+  /// @param names distinct, in order of use
   record Missing(List<String> names) implements StepArguments {
     public Missing {
       names = List.copyOf(names);
     }
 
-    /// `A, B`; an empty name shows as `""`.
+    /// The names, comma-separated. An empty name is shown as `""`.
     public String list() {
       List<String> shown = new ArrayList<>();
       for (String name : names) {
@@ -40,8 +40,8 @@ public sealed interface StepArguments {
     }
   }
 
-  /// The configured arguments as a header shows them: unresolved, but with the versions of an
-  /// upgrade step.
+  /// The arguments for the step header: `env:` references stay unresolved, and an upgrade step
+  /// shows its two versions.
   static List<String> shown(Step step, Versions versions) {
     if (step.upgradeStep() && versions instanceof Versions.Upgrade(var previous, var current)) {
       return List.of(previous, current);
@@ -52,7 +52,7 @@ public sealed interface StepArguments {
   /// Resolves `env:NAME` from the agent's own environment, not the step's.
   static StepArguments resolve(Step step, Versions versions, Map<String, String> environment) {
     if (step.upgradeStep()) {
-      return new Resolved(shown(step, versions)); // versions, never env: names
+      return new Resolved(shown(step, versions)); // no env: references
     }
     List<String> values = new ArrayList<>();
     Set<String> missing = new LinkedHashSet<>();

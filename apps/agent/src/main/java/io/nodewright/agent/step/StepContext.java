@@ -8,16 +8,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What all steps of a run share.
+/// The state shared by all steps of a run.
 ///
-/// @param root the host
-/// @param rootMode whether root is ever changed
-/// @param copy COPY, a host path
-/// @param drafts how files on the host are replaced
-/// @param ownEnvironment the agent's, for `env:` arguments
-/// @param stepEnvironment what is left of it for steps
-/// @param stdout the agent's own
-/// @param stderr the agent's own
+/// @param copy the host path of the package directory
+/// @param ownEnvironment the agent's environment, used to resolve `env:` arguments
+/// @param stepEnvironment the filtered environment that steps inherit
 public record StepContext(
     HostRoot root,
     RootMode rootMode,
@@ -33,7 +28,7 @@ public record StepContext(
     stepEnvironment = Collections.unmodifiableMap(new LinkedHashMap<>(stepEnvironment));
   }
 
-  /// Where a step runs. In prefix mode on-host steps run as the others do.
+  /// The root that a step runs in. Prefix mode never chroots, even for on-host steps.
   public StepRoot place(boolean onHost) {
     String path = root.path().toString();
     return onHost && rootMode == RootMode.CHROOT ? StepRoot.host(path) : StepRoot.container(path);

@@ -3,15 +3,14 @@ package io.nodewright.agent.step;
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.Step;
 
-/// Whether a step of a work mode runs.
+/// Whether to run or skip a step. Does not apply to check modes, which run every step.
 public enum StepDecision {
   RUN,
-  /// Its marker is there, but `OVERLAY_ALWAYS_RUN_STEP` says to run it; to be warned about.
+  /// The step has a completion marker, but `OVERLAY_ALWAYS_RUN_STEP` forces it to run.
   RUN_AGAIN,
-  /// It is done already.
+  /// The step has already completed.
   SKIP;
 
-  /// The first rule that applies wins.
   public static StepDecision of(boolean markerPresent, boolean alwaysRun, Mode mode, Step step) {
     if (!markerPresent) {
       return RUN;

@@ -2,7 +2,8 @@ package io.nodewright.agent.step;
 
 import io.nodewright.agent.report.AgentFailure;
 
-/// A step that did not succeed, as opposed to a host on which no step can run.
+/// A step failed. Unlike an [AgentFailure], this does not prevent the remaining checks from
+/// running.
 final class StepFailed extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -11,11 +11,11 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// The program of a step, as it lies in the package.
+/// A step's executable in the package directory.
 ///
-/// @param hostPath the name it is started by
-/// @param file what that name leads to, inside the host root
-/// @param copy what COPY leads to, inside the host root
+/// @param hostPath its host path, with symlinks unresolved
+/// @param file the container path that it resolves to
+/// @param copy the container path of the package directory
 public record StepFile(String hostPath, Path file, Path copy) {
 
   private static final Set<PosixFilePermission> EXECUTE =
@@ -24,7 +24,7 @@ public record StepFile(String hostPath, Path file, Path copy) {
           PosixFilePermission.GROUP_EXECUTE,
           PosixFilePermission.OTHERS_EXECUTE);
 
-  /// Why a file cannot be a step's program.
+  /// The file cannot be run as a step.
   public static final class Unfit extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -33,15 +33,13 @@ public record StepFile(String hostPath, Path file, Path copy) {
       super(message, null, false, false);
     }
 
-    /// The cause; never null.
+    /// The exception message, which is never null.
     public String cause() {
       return String.valueOf(getMessage());
     }
   }
 
-  /// Finds the file and makes it executable.
-  ///
-  /// @throws Unfit naming the step
+  /// Resolves the step's file and makes it executable.
   static StepFile prepare(HostRoot root, String copy, Step step) throws Unfit {
     String hostPath = copy + "/skyhook_dir/" + step.path();
     String name = "\"" + step.path() + "\"";
@@ -57,7 +55,7 @@ public record StepFile(String hostPath, Path file, Path copy) {
       throw new Unfit("step " + name + " cannot be resolved: " + Causes.of(e));
     }
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw new Unfit("step files not found: " + step.path()); // gone since the config was read
+      throw new Unfit("step files not found: " + step.path()); // deleted since validation
     }
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new Unfit("step " + name + " is not a regular file");
@@ -66,25 +64,25 @@ public record StepFile(String hostPath, Path file, Path copy) {
     return new StepFile(hostPath, file, copyDirectory);
   }
 
-  /// The name by which it is started there.
+  /// The executable's path as seen from the step's root.
   String programSeen(StepRoot place, HostRoot root) {
     return seen(hostPath, file, place, root);
   }
 
-  /// COPY as the step sees it.
+  /// The package directory as seen from the step's root.
   ///
-  /// @param hostPath COPY
+  /// @param hostPath the host path of that directory
   String copySeen(String hostPath, StepRoot place, HostRoot root) {
     return seen(hostPath, copy, place, root);
   }
 
-  /// A name that holds links is replaced by what it leads to when the step runs in the container:
-  /// an absolute link of the host would lead into the container's own files there.
+  /// Without chroot, an absolute symlink on the host would resolve to the container's files, so the
+  /// resolved path is used instead.
   private static String seen(String hostPath, Path leadsTo, StepRoot place, HostRoot root) {
     return place.prefix().isEmpty() ? hostPath : place.prefix() + root.hostPath(leadsTo);
   }
 
-  /// A file that has all three bits is not touched; else set-id and sticky bits go.
+  /// Adds any missing execute bits. Doing so also clears the setuid, setgid and sticky bits.
   private static void makeExecutable(Path file, String name) throws Unfit {
     try {
       Set<PosixFilePermission> now = Files.getPosixFilePermissions(file, LinkOption.NOFOLLOW_LINKS);

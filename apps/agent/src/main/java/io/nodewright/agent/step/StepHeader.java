@@ -4,12 +4,12 @@ import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PythonNotation;
 import io.nodewright.agent.config.Step;
 
-/// The line on stdout before each step that runs; other programs read it.
+/// The line printed to stdout before each step runs. Other programs parse it.
 final class StepHeader {
 
   private StepHeader() {}
 
-  /// `apply apply.sh ['plain', "it's"] [0, 2] Idempotence.Disabled False` and a line feed.
+  /// For example: `apply apply.sh ['plain', "it's"] [0, 2] Idempotence.Disabled False`.
   static String of(Mode mode, Step step, Versions versions) {
     return String.join(
             " ",

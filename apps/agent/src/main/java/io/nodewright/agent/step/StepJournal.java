@@ -11,8 +11,8 @@ import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.settings.ResourceId;
 import java.time.InstantSource;
 
-/// Decides which steps of one run are skipped, and records the progress that later runs decide by.
-/// It starts no process, so the simulator's hosts use it too.
+/// Decides which steps to skip, and records their completion for later runs. It starts no
+/// processes, so the simulator uses it too.
 public final class StepJournal {
 
   private final Mode mode;
@@ -21,7 +21,6 @@ public final class StepJournal {
   private final Markers markers;
   private final StaleMarkers stale;
 
-  /// The journal of one run in that mode.
   public StepJournal(
       Mode mode,
       PackageConfig config,
@@ -43,7 +42,7 @@ public final class StepJournal {
     }
   }
 
-  /// Whether a step of a work mode runs.
+  /// Whether to run or skip a step. Not for check modes.
   ///
   /// @param alwaysRun `OVERLAY_ALWAYS_RUN_STEP`
   public StepDecision decide(Step step, boolean alwaysRun) throws AgentFailure {
@@ -54,12 +53,13 @@ public final class StepJournal {
     return decision;
   }
 
-  /// Records that a step of a work mode succeeded.
+  /// Writes the step's completion marker. Not for check modes.
   public void succeeded(Step step) throws AgentFailure {
     markers.set(step);
   }
 
-  /// Records that all steps of a check mode passed. Only then is it known what the host has.
+  /// Records that all steps of a check mode passed. The version history is updated only now, once
+  /// the change has been verified.
   public void checksPassed() throws AgentFailure {
     switch (mode) {
       case APPLY_CHECK, UPGRADE_CHECK -> history.record(config.version());

@@ -1,18 +1,18 @@
 package io.nodewright.agent.step;
 
-/// Where a step runs, and so how it sees the host's files.
+/// The root directory that a step runs in, which determines how it addresses host files.
 ///
-/// @param changeTo the directory to change root into; `/` for none
-/// @param prefix put before host paths; empty for none
-/// @param place for messages: where a missing interpreter was looked for
+/// @param changeTo the directory to chroot into; `/` for no chroot
+/// @param prefix prepended to host paths; may be empty
+/// @param place a phrase for messages, such as "on the host"
 public record StepRoot(String changeTo, String prefix, String place) {
 
-  /// In a child whose root is the host's.
+  /// Chrooted into the host.
   public static StepRoot host(String root) {
     return new StepRoot(root, "", "on the host");
   }
 
-  /// In the agent's container, host paths led by ROOT.
+  /// In the agent's container, with host paths prefixed by the host mount.
   public static StepRoot container(String root) {
     return new StepRoot("/", root.equals("/") ? "" : root, "in the agent's container");
   }

@@ -8,13 +8,10 @@ import io.nodewright.agent.report.Messages;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Runs one step to its end.
-///
-/// @param context what all steps of the run share
-/// @param versions what this mode's steps are told
+/// Builds the command for a step and runs it.
 record StepRun(StepContext context, Versions versions, Messages messages) {
 
-  /// The program of a step, ready to start; or why there is none.
+  /// A step that is ready to start, or the reason why it cannot start.
   sealed interface Prepared {
 
     record Ready(StepFile file, StepRoot place, Command command) implements Prepared {}
@@ -22,7 +19,7 @@ record StepRun(StepContext context, Versions versions, Messages messages) {
     record Unready(StepOutcome.NotStarted outcome) implements Prepared {}
   }
 
-  /// Finds program, arguments and environment; executes nothing.
+  /// Resolves the executable, arguments and environment without starting the step.
   Prepared prepare(Step step) {
     StepArguments arguments = StepArguments.resolve(step, versions, context.ownEnvironment());
     return switch (arguments) {
@@ -56,7 +53,6 @@ record StepRun(StepContext context, Versions versions, Messages messages) {
     return new Prepared.Unready(new StepOutcome.NotStarted(cause));
   }
 
-  /// Starts it and follows it to its end.
   StepOutcome run(Step step, Prepared.Ready ready, StepLog log) {
     return new ProgramRun(context, messages)
         .run(
@@ -67,7 +63,7 @@ record StepRun(StepContext context, Versions versions, Messages messages) {
             log);
   }
 
-  /// The container's environment, over it the step's own, over both the reserved names.
+  /// In increasing precedence: the container's variables, the step's `env`, the reserved variables.
   private Map<String, String> environment(Step step, String copy) {
     Map<String, String> environment = new LinkedHashMap<>(context.stepEnvironment());
     environment.putAll(step.env());

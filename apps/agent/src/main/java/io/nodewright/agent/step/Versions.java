@@ -1,14 +1,14 @@
 package io.nodewright.agent.step;
 
-/// What steps are told about versions.
+/// The package versions that are passed to steps.
 public sealed interface Versions {
 
-  /// Nothing: every mode but the two upgrade modes.
+  /// Modes other than `upgrade` and `upgrade-check` pass no versions.
   record Untold() implements Versions {}
 
-  /// In `upgrade` and `upgrade-check`.
+  /// The versions for `upgrade` and `upgrade-check`.
   ///
-  /// @param previous `unknown` or `uninstalled` when there was none
-  /// @param current VER
+  /// @param previous `unknown` or `uninstalled` if no version was installed
+  /// @param current the `package_version` in config.json
   record Upgrade(String previous, String current) implements Versions {}
 }

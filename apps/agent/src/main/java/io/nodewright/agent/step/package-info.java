@@ -1,6 +1,5 @@
-/// Runs the steps of one mode of one package: which of them run, with which program, arguments and
-/// environment, and what their ends mean. Decides success and failure, and in which order steps,
-/// markers, logs and records follow each other.
+/// Runs the steps of one mode of a package. Decides which steps run, with which arguments and
+/// environment, and whether they succeeded, and orders the writes of markers, logs and history.
 @NullMarked
 package io.nodewright.agent.step;
 

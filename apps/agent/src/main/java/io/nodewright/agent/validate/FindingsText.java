@@ -6,12 +6,12 @@ import io.nodewright.agent.report.OneLine;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Findings for people and for programs.
+/// Formats validation findings as text or JSON.
 public final class FindingsText {
 
   private FindingsText() {}
 
-  /// One per line: `ERROR|WARN <pointer>: <text>`; the document itself is shown as `/`.
+  /// One finding per line: `ERROR|WARN <pointer>: <text>`. The document root is shown as `/`.
   public static String lines(List<Finding> findings) {
     StringBuilder text = new StringBuilder();
     for (Finding finding : findings) {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Looks a package over, as it lies in a directory, before it becomes an image.
+/// Validates a package directory before it is built into an image.
 public final class PackageValidation {
 
   private static final Pattern CONFIG_MAP_KEY = Pattern.compile("[-._a-zA-Z0-9]{1,253}");
@@ -32,10 +32,10 @@ public final class PackageValidation {
     this.directory = directory;
   }
 
-  /// Everything that is to be said about a package: what a run would refuse or warn of, and what it
-  /// would only meet on the host.
+  /// Returns the errors and warnings that a run would report for config.json, plus problems in the
+  /// package's files that would otherwise only surface on a host.
   ///
-  /// @param path the config.json, or the directory that holds it
+  /// @param path the config.json, or the directory that contains it
   public static List<Finding> of(Path path) {
     Path config = Files.isDirectory(path) ? path.resolve("config.json") : path;
     PackageValidation validation = new PackageValidation(config.resolveSibling("."));
@@ -73,7 +73,8 @@ public final class PackageValidation {
     expectedFiles(examined.named().expected());
   }
 
-  /// Each file once, at the first step that names it. That one is missing was found by the rules.
+  /// Checks each file once, at the first step that references it. Missing files have already been
+  /// reported.
   private void stepFiles(List<Named> steps, StepFiles files) {
 
     Set<String> seen = new HashSet<>();

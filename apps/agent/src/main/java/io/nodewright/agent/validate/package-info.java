@@ -1,6 +1,5 @@
-/// `agent validate`: what is wrong with a package, told to its author before a host meets it.
-/// Decides what counts as an error and what as a warning beyond the rules that every run applies,
-/// and writes nothing.
+/// Implements `agent validate`, which reports problems to a package's author before the package
+/// reaches a host. Adds static checks to those that every run applies, and writes no files.
 @NullMarked
 package io.nodewright.agent.validate;
 

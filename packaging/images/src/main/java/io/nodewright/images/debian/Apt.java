@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `apt-get`, asking one Debian.
+/// Runs `apt-get`.
 ///
-/// @param options said with each command; they tell which Debian it is
+/// @param options passed to every command; they select the package sources and architecture
 public record Apt(List<String> options) {
-  /// As this computer has it.
+  /// Uses this machine's own apt configuration.
   public static final Apt HERE = new Apt(List.of());
 
   public Apt {
@@ -34,14 +34,14 @@ public record Apt(List<String> options) {
     return apt;
   }
 
-  /// Runs one command and returns what it says.
+  /// Runs one command and returns its output.
   ///
-  /// @throws IOException when there is no apt, or it fails; the text has its last words
+  /// @throws IOException if apt is missing or fails
   String run(List<String> command) throws IOException {
     return runIn(Path.of("/"), command);
   }
 
-  /// As [#run], for a command that leaves files in `folder`.
+  /// Like [#run], with `folder` as the working directory.
   String runIn(Path folder, List<String> command) throws IOException {
     List<String> words = new ArrayList<>(List.of("env", "--chdir=" + folder, "apt-get", "--quiet"));
     words.addAll(options);

@@ -2,14 +2,13 @@ package io.nodewright.images.debian;
 
 import java.nio.file.Path;
 
-/// One package, downloaded.
+/// A downloaded Debian package.
 ///
-/// @param name its name
-/// @param version its version, with epoch
-/// @param architecture as Debian names it; `all` for all
-/// @param file the `.deb`
+/// @param version including the epoch
+/// @param architecture Debian's name for it; `all` if the package is architecture-independent
+/// @param file the `.deb` file
 public record DebianPackage(String name, String version, String architecture, Path file) {
-  /// apt's name for the file: a colon of the version is written `%3a`.
+  /// The file name that apt uses, in which the epoch's colon is encoded as `%3a`.
   static String fileName(String name, String version, String architecture) {
     return "%s_%s_%s.deb".formatted(name, version.replace(":", "%3a"), architecture);
   }

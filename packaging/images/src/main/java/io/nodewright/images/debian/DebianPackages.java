@@ -9,38 +9,38 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Packages by name, with all they depend on, as apt would install them on an empty system.
+/// Downloads Debian packages with the dependencies that apt would install on an empty system. Does
+/// not need root.
 ///
-/// @param apt which Debian they are of
-/// @param cache a folder of our own for downloads; root is not needed
+/// @param cache the download directory
 public record DebianPackages(Apt apt, Path cache) {
-  /// `Inst libc6 (2.36-9+deb12u14 Debian:12.13/oldstable [amd64])`
+  /// Matches lines such as `Inst libc6 (2.36-9+deb12u14 Debian:12.13/oldstable [amd64])`.
   private static final Pattern CHOSEN =
       Pattern.compile("^Inst (\\S+) \\((\\S+) .*\\[(\\S+)\\]\\).*$");
 
-  /// Those of the Debian of this computer.
+  /// Uses this machine's apt sources.
   public DebianPackages(Path cache) {
     this(Apt.HERE, cache);
   }
 
-  /// Downloads `names` and what they depend on, without what is merely recommended.
+  /// Downloads the packages and their dependencies, without recommended packages.
   ///
   /// @return sorted by name
-  /// @throws IOException when there is no apt, or it cannot get them; the text has its last words
+  /// @throws IOException if apt is missing or fails
   public List<DebianPackage> fetch(List<String> names) throws IOException {
     List<DebianPackage> chosen;
     try {
       chosen = download(names);
     } catch (IOException e) {
-      // Lists that are missing or old: once more with new ones.
+      // The package lists may be missing or stale, so update them and retry.
       chosen = new DebianPackages(apt.updated(cache.resolve("lists")), cache).download(names);
     }
     return chosen;
   }
 
-  /// Downloads one package for the files in it, and nothing that it depends on.
+  /// Downloads one package without its dependencies.
   ///
-  /// @throws IOException when apt has no such package or cannot get it; the text has its last words
+  /// @throws IOException if apt does not know the package or cannot download it
   public DebianPackage fetchAlone(String name) throws IOException {
     DebianPackage one =
         choose(List.of(name)).stream()
@@ -73,7 +73,7 @@ public record DebianPackages(Apt apt, Path cache) {
 
   private List<DebianPackage> choose(List<String> names) throws IOException {
     Files.createDirectories(cache.resolve("partial"));
-    Files.writeString(cache.resolve("status"), ""); // an empty system
+    Files.writeString(cache.resolve("status"), ""); // pretend that nothing is installed
     List<DebianPackage> chosen = new ArrayList<>();
     for (String line : install("--simulate", names).lines().toList()) {
       Matcher matcher = CHOSEN.matcher(line);

@@ -11,9 +11,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/// A root folder made of packages.
+/// Assembles a root file system from Debian packages.
 public final class DebianRoot {
-  /// What nobody reads in a container. Licences stay: `usr/share/doc/*/copyright`.
+  /// Directories that a container does not need. Licenses in `usr/share/doc/*/copyright` are kept.
   private static final List<String> LEFT_OUT =
       List.of(
           "usr/share/man",
@@ -39,7 +39,7 @@ public final class DebianRoot {
 
   private DebianRoot() {}
 
-  /// Unpacks `packages` into `folder`, all of each.
+  /// Extracts the packages into `folder`, with a merged `/usr`.
   public static void unpack(List<DebianPackage> packages, Path folder) throws IOException {
     for (String name : MERGED) {
       Files.createDirectories(folder.resolve("usr").resolve(name));
@@ -48,7 +48,7 @@ public final class DebianRoot {
       }
     }
     for (DebianPackage one : packages) {
-      // Not dpkg-deb -x: it puts a folder in the place of a link such as /bin.
+      // dpkg-deb -x would replace symlinks such as /bin with directories.
 
       new ChildProcess(
               List.of(
@@ -64,8 +64,8 @@ public final class DebianRoot {
     }
   }
 
-  /// Takes out of `folder` what a container does not use, and leaves in `var/lib/dpkg/status.d`
-  /// what scanners read to know the packages.
+  /// Deletes files that a container does not need, and lists the packages in
+  /// `var/lib/dpkg/status.d` for vulnerability scanners.
   public static void trim(List<DebianPackage> packages, Path folder) throws IOException {
     for (String name : LEFT_OUT) {
       Folders.remove(folder.resolve(name));
@@ -82,7 +82,7 @@ public final class DebianRoot {
         folder.resolve("tmp"), PosixFilePermissions.fromString("rwxrwxrwx"));
   }
 
-  /// All but licences, which must go along.
+  /// Keeps the copyright files, which must be distributed with the packages.
   private static void removeDocumentation(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return;

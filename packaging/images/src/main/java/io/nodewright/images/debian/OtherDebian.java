@@ -6,23 +6,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Debian 13, the first that has a Java 25, for any kind of computers. Its sources and lists are in
-/// a folder of their own: apt and dpkg of this computer stay as they are.
+/// A private apt configuration for Debian 13, the first release with Java 25, for any architecture.
+/// It does not change this machine's apt or dpkg state.
 ///
-/// @param architecture as Debian names it
-/// @param mirror where it is had from, as in `http://mirror.example/debian`, with security updates
-///   beside it in `…/debian-security`; empty for where apt of this computer has its Debian from
-/// @param folder for sources and lists, kept from one build to the next
+/// @param architecture Debian's name for it
+/// @param mirror a URL such as `http://mirror.example/debian`, with security updates at
+///   `…/debian-security`; empty to use this machine's mirror
+/// @param folder holds the sources and package lists between builds
 public record OtherDebian(String architecture, String mirror, Path folder) {
   private static final String RELEASE = "trixie";
   private static final String UPDATES = "-updates";
   private static final String SECURITY = "-security";
   private static final String KEYS = "/usr/share/keyrings/debian-archive-keyring.gpg";
 
-  /// apt that asks it, with lists of today.
+  /// Updates the package lists and returns an [Apt] that uses them.
   ///
-  /// @throws IOException when this computer does not know where Debian is had from, has no keys of
-  ///   it, or does not reach it; the text says what to do
+  /// @throws IOException if no mirror is known or reachable, or Debian's keyring is not installed
   public Apt apt() throws IOException {
     if (!Files.isRegularFile(Path.of(KEYS))) {
       throw new IOException(KEYS + ": not found; install the package debian-archive-keyring");
@@ -30,7 +29,7 @@ public record OtherDebian(String architecture, String mirror, Path folder) {
     Files.createDirectories(folder.resolve("lists/partial"));
     Files.write(folder.resolve("sources.list"), mirror.isEmpty() ? sourcesOfHere() : sources());
     Apt apt = new Apt(options());
-    // Without that word apt goes on with no lists, or with old ones.
+    // Without --error-on=any, apt continues with missing or stale lists.
     apt.run(List.of("update", "--error-on=any"));
     return apt;
   }
@@ -43,10 +42,10 @@ public record OtherDebian(String architecture, String mirror, Path folder) {
         source(at + SECURITY, RELEASE + SECURITY));
   }
 
-  /// Those of this computer, for the other release.
+  /// This machine's Debian sources, rewritten for Debian 13.
   private List<String> sourcesOfHere() throws IOException {
     List<String> found = knownHere(Apt.HERE);
-    if (found.isEmpty()) { // apt tells of a source only when it has its lists
+    if (found.isEmpty()) { // apt only reports a source after it has downloaded its lists.
       found = knownHere(Apt.HERE.updated(folder.resolve("host-lists")));
     }
     if (found.isEmpty()) {
@@ -89,7 +88,7 @@ public record OtherDebian(String architecture, String mirror, Path folder) {
         List.of(
             "APT::Architecture=" + architecture,
             "APT::Architectures=" + architecture,
-            "APT::Sandbox::User=", // the folder may be closed to others
+            "APT::Sandbox::User=", // the _apt user may lack access
             "Acquire::Languages=none",
             "Dir::Etc::sourcelist=" + folder.resolve("sources.list"),
             "Dir::Etc::sourceparts=/dev/null",

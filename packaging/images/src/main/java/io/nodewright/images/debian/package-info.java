@@ -1,5 +1,5 @@
-/// What images stand on: folders made of packages of the Debian (or Ubuntu) of this computer, with
-/// the sources that its apt knows. Nothing is configured and nothing is started in them.
+/// Downloads and extracts the Debian or Ubuntu packages that form an image's base layer. The
+/// packages' maintainer scripts are never run.
 @NullMarked
 package io.nodewright.images.debian;
 

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// A program that is run to its end.
-///
-/// @param command the program and its arguments
+/// Runs an external command to completion.
 public record ChildProcess(List<String> command) {
   private static final int LAST_WORDS = 2000;
 
@@ -14,13 +12,13 @@ public record ChildProcess(List<String> command) {
     command = List.copyOf(command);
   }
 
-  /// Runs it and returns what it wrote to both of its outputs.
+  /// Returns the command's combined stdout and stderr.
   ///
-  /// @throws IOException when it cannot be started or ends with another status than 0; the text has
-  ///   the command and the end of what it wrote
+  /// @throws IOException if it cannot be started or exits with a non-zero code; the message
+  ///   includes the command and the end of its output
   public String run() throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("LC_ALL", "C"); // its words are read
+    builder.environment().put("LC_ALL", "C"); // the output is parsed
     Process process = builder.start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -9,12 +9,11 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/// Folders that are removed with all they have.
+/// Recursive directory deletion.
 public final class Folders {
   private Folders() {}
 
-  /// Removes `folder` and all below it; links are removed, not followed. Nothing happens when it is
-  /// not there.
+  /// Deletes a directory tree if it exists, without following symlinks.
   public static void remove(Path folder) throws IOException {
     if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
       return;
@@ -38,7 +37,7 @@ public final class Folders {
         });
   }
 
-  /// An empty folder in the place of whatever was there.
+  /// Replaces whatever is at the path with an empty directory.
   public static Path empty(Path folder) throws IOException {
     remove(folder);
     return Files.createDirectories(folder);

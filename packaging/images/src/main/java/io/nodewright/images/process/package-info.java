@@ -1,4 +1,4 @@
-/// Other programs at work for a build: started, waited for, and quoted when they fail.
+/// Runs external commands and manages scratch directories for image builds.
 @NullMarked
 package io.nodewright.images.process;
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// One package with one step, on a host that is an empty folder.
+/// The agent's AOT training run: applies a one-step package to a temporary directory.
 final class AgentTraining implements Program.Training {
   private static final String STEP =
       """
@@ -40,7 +40,7 @@ final class AgentTraining implements Program.Training {
                   "PATH", "/usr/bin:/bin",
                   "COPY_RESOLV", "false",
                   "SKYHOOK_RESOURCE_ID", "a-0-1_a_1.0.0",
-                  // The run is on this computer and changes no root.
+                  // Training runs on the build machine, without chroot.
                   "NODEWRIGHT_AGENT_ROOT_MODE", "prefix"),
               host.resolve("log")));
     } finally {

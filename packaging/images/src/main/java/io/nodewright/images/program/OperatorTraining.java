@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// A start against a cluster that has nothing, until the operator is ready, and a clean end.
+/// The operator's AOT training run: starts it against an empty fake cluster, waits until it is
+/// ready, and shuts it down.
 final class OperatorTraining implements Program.Training {
   private static final Duration READY_WITHIN = Duration.ofMinutes(3);
   private static final long PAUSE_MILLIS = 100;
@@ -35,7 +36,7 @@ final class OperatorTraining implements Program.Training {
       environment.put("KUBECONFIG", kubeconfig.toString());
       environment.put("PROBE_PORT", probe);
       environment.put("METRICS_PORT", "127.0.0.1:" + freePort());
-      environment.put("ENABLE_WEBHOOKS", "false"); // their port is fixed and may be taken
+      environment.put("ENABLE_WEBHOOKS", "false"); // the port is fixed and may be in use
       Process process = TrainingRun.start(java, environment, log);
       boolean ready = awaitReady(process, URI.create("http://" + probe + "/readyz"));
       process.destroy();
@@ -71,7 +72,7 @@ final class OperatorTraining implements Program.Training {
       asked.setReadTimeout((int) Duration.ofSeconds(3).toMillis());
       return asked.getResponseCode() == HttpURLConnection.HTTP_OK;
     } catch (IOException e) {
-      return false; // not there yet
+      return false; // not listening yet
     }
   }
 

@@ -3,17 +3,16 @@ package io.nodewright.images.program;
 import java.io.IOException;
 import java.util.List;
 
-/// A program that becomes an image.
+/// Describes the image of one Java program.
 ///
-/// @param name its module's short name, which is the image's too
-/// @param title in words
-/// @param description in a sentence
-/// @param mainClass where it starts
-/// @param flags of its JVM
-/// @param javaModules what of Java it needs; Java's own tools for diagnosis among them
-/// @param debianPackages what it stands on, beside what these depend on
-/// @param user as `uid:gid`; `0:0` is root
-/// @param training the run that its start cache is made of
+/// @param name the name of both the module and the image
+/// @param title the OCI title label
+/// @param description the OCI description label
+/// @param flags JVM flags
+/// @param javaModules the JDK modules to link, including any diagnostic tools
+/// @param debianPackages the packages to install; their dependencies are added
+/// @param user as `uid:gid`
+/// @param training the run that produces its AOT cache
 public record Program(
     String name,
     String title,
@@ -25,8 +24,7 @@ public record Program(
     String user,
     Training training) {
 
-  /// Watches and acts. It stands on the C library alone: no shell, nothing that an intruder could
-  /// use.
+  /// The operator's image has only the C library and no shell, to minimize the attack surface.
   public static final Program OPERATOR =
       new Program(
           "operator",
@@ -60,8 +58,8 @@ public record Program(
           "10001:10001",
           new OperatorTraining());
 
-  /// Runs one package on one host. It has what scripts of packages use, for steps that run in the
-  /// container rather than on the host.
+  /// The agent's image includes a shell and core utilities, for steps that run in the container
+  /// rather than on the host.
   public static final Program AGENT =
       new Program(
           "agent",
@@ -86,10 +84,9 @@ public record Program(
               "libc-bin", // the C.UTF-8 locale
               "mawk",
               "sed"),
-          "0:0", // it changes to the host's root directory
+          "0:0", // chroot needs root
           new AgentTraining());
 
-  /// Both.
   public static final List<Program> ALL = List.of(OPERATOR, AGENT);
 
   public Program {
@@ -98,12 +95,12 @@ public record Program(
     debianPackages = List.copyOf(debianPackages);
   }
 
-  /// The run that a start cache is made of.
+  /// A representative run of a program, from which the JVM creates its AOT cache.
   @FunctionalInterface
   public interface Training {
-    /// Runs the program once, so that it uses what every start uses, and returns when it has ended.
+    /// Runs the program through a typical startup and waits for it to exit.
     ///
-    /// @param java the command that starts it, without arguments of its own
+    /// @param java the command that starts the program, without program arguments
     void run(List<String> java) throws IOException;
   }
 }

@@ -12,21 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// One program laid out in a root folder.
-///
-/// @param program which one
-/// @param root the folder
+/// Assembles a program's Java runtime, jars and AOT cache in an image's root directory.
 public record ProgramFiles(Program program, Path root) {
-  /// Where Java is in an image.
+  /// The Java runtime's directory in the image.
   public static final String JAVA = "opt/java";
 
-  /// Where libraries are in an image.
+  /// The directory of third-party jars in the image.
   public static final String LIBRARIES = "opt/nodewright/lib";
 
-  /// Where the program's own files are in an image.
+  /// The directory of this project's jars and launcher files in the image.
   public static final String PROGRAM = "opt/nodewright/program";
 
-  /// Where the start cache is in an image.
+  /// The AOT cache's directory in the image.
   public static final String CACHE = "opt/nodewright/cache";
 
   /// Keeps machine code out of the AOT cache. JDK 25 loads it without checking CPU features, and
@@ -36,16 +33,16 @@ public record ProgramFiles(Program program, Path root) {
 
   private static final String OWN_GROUP = "io/nodewright/";
 
-  /// Links a Java that has what the program needs, for computers like this one.
+  /// Links a minimal Java runtime for this machine's architecture.
   ///
-  /// @param jdk a JDK with `jlink`; its own image of modules is enough, it needs no `jmods`
+  /// @param jdk a JDK with `jlink`; it needs no `jmods` if it can link from its own runtime image
   public void linkJava(Path jdk) throws IOException {
     link(jdk, List.of());
   }
 
-  /// As [#linkJava(Path)], for any kind of computers.
+  /// Like [#linkJava(Path)], for any architecture.
   ///
-  /// @param modules the `jmods` of a JDK for them, of the same feature release as `jdk`
+  /// @param modules the `jmods` of a JDK for the target, of the same feature release as `jdk`
   public void linkJava(Path jdk, Path modules) throws IOException {
     link(jdk, List.of("--module-path", modules.toString()));
   }
@@ -57,7 +54,7 @@ public record ProgramFiles(Program program, Path root) {
         List.of(
             "--add-modules",
             String.join(",", program.javaModules()),
-            // Not --strip-debug: it wants an objcopy for that kind of computers.
+            // --strip-debug would need an objcopy for the target architecture.
             "--strip-java-debug-attributes",
             "--no-man-pages",
             "--no-header-files",
@@ -66,10 +63,10 @@ public record ProgramFiles(Program program, Path root) {
     new ChildProcess(words).run();
   }
 
-  /// Copies the jars.
+  /// Copies the jars and the launcher script, and writes the JVM's argument file.
   ///
-  /// @param jar the program's own
-  /// @param libraries all others, in the layout of a Maven repository
+  /// @param jar the program's own jar
+  /// @param libraries its dependencies, in Maven repository layout
   public void copyJars(Path jar, Path libraries) throws IOException {
     Files.createDirectories(root.resolve(LIBRARIES));
     Files.createDirectories(root.resolve(PROGRAM));
@@ -95,9 +92,9 @@ public record ProgramFiles(Program program, Path root) {
     }
   }
 
-  /// What a container runs.
+  /// The image's entrypoint.
   ///
-  /// @param cached whether there is a start cache
+  /// @param cached whether the image has an AOT cache
   public List<String> entrypoint(boolean cached) {
     List<String> words = new ArrayList<>(List.of("/" + JAVA + "/bin/java"));
     if (Files.exists(launcher())) {
@@ -110,15 +107,14 @@ public record ProgramFiles(Program program, Path root) {
     return words;
   }
 
-  /// The start cache's file in the root folder.
+  /// The AOT cache file below the root directory.
   public Path cache() {
     return root.resolve(CACHE).resolve(cacheName());
   }
 
-  /// Runs the training here, in the files that containers will see; leaves the start cache in
-  /// `target`.
+  /// Runs AOT training with the image's own runtime and jars, and writes the cache to `target`.
   ///
-  /// @throws IOException when none was made
+  /// @throws IOException if no cache was produced
   public void train(Path target) throws IOException {
     List<String> java = new ArrayList<>(List.of(root.resolve(JAVA + "/bin/java").toString()));
     java.add("-XX:AOTCacheOutput=" + target);

@@ -48,7 +48,7 @@ final class TrainingApiServer implements AutoCloseable {
     return kubeconfig("token: training");
   }
 
-  /// A kubeconfig with a client certificate, as most people have.
+  /// A kubeconfig with a client certificate, as most users have.
   String certificateKubeconfig() throws IOException {
     return kubeconfig(
         "client-certificate-data: %s, client-key-data: %s"

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// A program that runs for its training.
+/// Starts and waits for the process of an AOT training run.
 final class TrainingRun {
   private static final int WITHIN_SECONDS = 180;
 
@@ -15,13 +15,13 @@ final class TrainingRun {
 
   private TrainingRun() {}
 
-  /// The end of `log`, for an error.
+  /// The end of the log, for an error message.
   static String lastWords(Path log) throws IOException {
     String all = Files.readString(log);
     return all.substring(Math.max(0, all.length() - LAST_WORDS));
   }
 
-  /// Starts `command` with nothing but `environment`; what it says goes to `log`.
+  /// Starts the command with only the given environment, and redirects its output to `log`.
   static Process start(List<String> command, Map<String, String> environment, Path log)
       throws IOException {
     ProcessBuilder builder =
@@ -31,8 +31,7 @@ final class TrainingRun {
     return builder.start();
   }
 
-  /// Waits until it has ended, which includes the writing of the cache; ends it when it takes too
-  /// long.
+  /// Waits for the process to write its cache and exit. Kills it after a timeout.
   static void awaitEnd(Process process) throws IOException {
     try {
       if (!process.waitFor(WITHIN_SECONDS, TimeUnit.SECONDS)) {

@@ -1,5 +1,5 @@
-/// The programs that become images, and how each is laid out in a root folder: a Java of its own,
-/// the libraries, the program, and a start cache that a training run leaves there.
+/// Describes the operator and agent images and assembles their files: a linked Java runtime, the
+/// jars, and an AOT cache from a training run.
 @NullMarked
 package io.nodewright.images.program;
 

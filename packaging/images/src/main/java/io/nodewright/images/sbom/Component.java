@@ -9,14 +9,12 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.cyclonedx.model.Hash;
 
-/// One thing that an image has.
+/// One entry of an image's SBOM.
 ///
-/// @param type as CycloneDX names it
-/// @param group who publishes it; empty for none
-/// @param name its name
-/// @param version its version
-/// @param purl its package URL, which scanners look up
-/// @param sha256 of its file, as hexadecimal digits; empty for what is no single file
+/// @param type the CycloneDX component type
+/// @param group the publisher; may be empty
+/// @param purl the package URL, which vulnerability scanners look up
+/// @param sha256 the file's hex digest; empty if the component is not a single file
 public record Component(
     String type, String group, String name, String version, String purl, String sha256) {
 
@@ -36,10 +34,10 @@ public record Component(
         sha256(one.file()));
   }
 
-  /// A jar.
+  /// A Maven artifact.
   ///
-  /// @param path its path in a Maven repository: group, artifact, version and file
-  /// @param file where it is
+  /// @param path its path in a Maven repository: group, artifact, version and file name
+  /// @param file the jar to hash
   public static Component ofJar(Path path, Path file) throws IOException {
     int parts = path.getNameCount();
     if (parts < 4) {
@@ -57,10 +55,7 @@ public record Component(
         sha256(file));
   }
 
-  /// Java.
-  ///
-  /// @param vendor who built it
-  /// @param version its full version
+  /// The Java runtime.
   public static Component ofJava(String vendor, String version) {
     return new Component(
         "platform",

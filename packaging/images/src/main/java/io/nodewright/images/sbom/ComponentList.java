@@ -11,17 +11,16 @@ import org.cyclonedx.generators.BomGeneratorFactory;
 import org.cyclonedx.model.Bom;
 import org.cyclonedx.model.Metadata;
 
-/// The components of one image.
+/// The software bill of materials (SBOM) of one image.
 ///
 /// @param image the image's name and tag
-/// @param components in order
 public record ComponentList(String image, List<Component> components) {
 
   public ComponentList {
     components = List.copyOf(components);
   }
 
-  /// As CycloneDX 1.6 JSON. Equal components give equal text, the serial number included.
+  /// Renders CycloneDX 1.6 JSON. The output is deterministic, including the serial number.
   public String text() {
     int colon = image.lastIndexOf(':');
     var container = new org.cyclonedx.model.Component();

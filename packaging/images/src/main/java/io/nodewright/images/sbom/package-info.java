@@ -1,5 +1,4 @@
-/// What an image is made of, as a CycloneDX list: Debian packages, Java, and jars by their Maven
-/// coordinates.
+/// Generates an image's CycloneDX SBOM, which lists its Debian packages, Java runtime and jars.
 @NullMarked
 package io.nodewright.images.sbom;
 

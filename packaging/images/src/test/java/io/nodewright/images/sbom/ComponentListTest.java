@@ -14,12 +14,12 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Lists of components.
+/// SBOM generation.
 class ComponentListTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("a Debian package is named as scanners look it up, an epoch and a plus encoded")
+  @DisplayName("a Debian package URL encodes the epoch's colon and a plus sign")
   void debian() throws IOException {
     Component component =
         Component.of(
@@ -29,7 +29,7 @@ class ComponentListTest {
   }
 
   @Test
-  @DisplayName("a jar's coordinates are those of its path in a Maven repository")
+  @DisplayName("a jar's coordinates come from its path in a Maven repository")
   void jar() throws IOException {
     Component component =
         Component.ofJar(
@@ -40,13 +40,13 @@ class ComponentListTest {
   }
 
   @Test
-  @DisplayName("a path that is none in a repository is refused")
+  @DisplayName("a path that is not in Maven repository layout is rejected")
   void noJar() {
     assertThrows(IOException.class, () -> Component.ofJar(Path.of("x.jar"), file("x.jar")));
   }
 
   @Test
-  @DisplayName("the list is CycloneDX and the same for the same components")
+  @DisplayName("the SBOM is deterministic CycloneDX 1.6")
   void list() throws IOException {
     Component java = Component.ofJava("Example", "25.0.3+9-LTS");
     String text = new ComponentList("nodewright/agent:1", List.of(java)).text();

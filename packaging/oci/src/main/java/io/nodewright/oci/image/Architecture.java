@@ -1,10 +1,10 @@
 package io.nodewright.oci.image;
 
-/// The kind of computer that this is.
+/// Detects this machine's CPU architecture.
 public final class Architecture {
   private Architecture() {}
 
-  /// As Go and images name it.
+  /// The OCI name of this machine's architecture, such as `amd64`.
   public static String here() {
     String java = System.getProperty("os.arch");
     return switch (java) {

@@ -4,13 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// Names a blob by its digest.
+/// An OCI content descriptor, which identifies a blob.
 ///
-/// @param mediaType what the blob is
 /// @param digest as `sha256:…`
 /// @param size in bytes
 public record Descriptor(String mediaType, String digest, long size) {
-  /// As it stands in manifests.
+  /// The descriptor as a JSON object for a manifest.
   public Map<String, Object> document() {
     SequencedMap<String, Object> map = new LinkedHashMap<>();
     map.put("mediaType", mediaType);

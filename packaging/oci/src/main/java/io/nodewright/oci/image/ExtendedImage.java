@@ -17,10 +17,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// One image of a layout, to stand on.
+/// Selects one architecture's image from a layout, to read its layers or to build on top of it.
 ///
-/// @param base the layout, which may have images of several kinds of computers
-/// @param architecture the kind of computer
+/// @param base a layout that may contain images for several architectures
 record ExtendedImage(ImageLayout base, String architecture) {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String DOCKER_LAYER = "application/vnd.docker.image.rootfs.diff.tar.gzip";
@@ -67,14 +66,14 @@ record ExtendedImage(ImageLayout base, String architecture) {
     return ordered;
   }
 
-  /// The layers, the lowest first, as files of the base.
+  /// The layer files, base layer first.
   List<Path> layers() throws IOException {
     List<Path> files = new ArrayList<>();
     manifest().path("layers").forEach(one -> files.add(base.blob(one.path("digest").asString(""))));
     return files;
   }
 
-  /// The manifest of that kind of computer; lists may be in lists.
+  /// The manifest for this architecture. Searches nested indexes too.
   private JsonNode manifest() throws IOException {
     return find()
         .orElseThrow(

@@ -13,14 +13,13 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import tools.jackson.databind.json.JsonMapper;
 
-/// An image as one file: a tar of its OCI layout that also has the `manifest.json` of `docker
-/// save`. `ctr images import`, `docker load` and `podman load` read it.
+/// Writes an image as one tar file: its OCI layout plus the `manifest.json` of `docker save`. `ctr
+/// images import`, `docker load` and `podman load` accept it.
 public final class ImageArchive {
   private static final JsonMapper JSON = new JsonMapper();
 
   private ImageArchive() {}
 
-  /// Writes the image of `layout` to `target`.
   public static void write(ImageLayout layout, Path target) throws IOException {
     SequencedSet<String> blobs = new LinkedHashSet<>();
     blobs.add(layout.manifest().digest());

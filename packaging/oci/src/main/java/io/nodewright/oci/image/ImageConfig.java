@@ -8,12 +8,10 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/// What is run in an image, and what is said of it.
+/// The runtime configuration and labels of an image.
 ///
-/// @param entrypoint the program and its arguments
-/// @param user a user id, or user and group as `10001:10001`; never a name, since a cluster can
-///   tell only of a number that it is not root
-/// @param labels keys and values of the image's own labels
+/// @param user a numeric `uid` or `uid:gid`; never a name, because the kubelet can only verify
+///   `runAsNonRoot` for a numeric user
 public record ImageConfig(List<String> entrypoint, String user, Map<String, String> labels) {
   private static final String PATH =
       "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -23,9 +21,10 @@ public record ImageConfig(List<String> entrypoint, String user, Map<String, Stri
     labels = new TreeMap<>(labels);
   }
 
-  /// The OCI configuration of an image with `layers`, the lowest first.
+  /// The OCI image configuration as a JSON object.
   ///
-  /// @param architecture as Go names it, such as `amd64`
+  /// @param architecture the OCI name, such as `amd64`
+  /// @param layers base layer first
   Map<String, Object> document(String architecture, List<PackedLayer> layers) {
     String time = FixedTime.AT.toString();
     SequencedMap<String, Object> run = new LinkedHashMap<>();

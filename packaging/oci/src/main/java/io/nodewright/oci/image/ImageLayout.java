@@ -17,18 +17,16 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// One image of one kind of computer in the OCI image layout: `oci-layout`, `index.json` and
-/// `blobs/sha256/…`.
-///
-/// @param folder the layout's folder
+/// A directory in the OCI image layout: `oci-layout`, `index.json` and `blobs/sha256/…`. Most
+/// methods require it to contain exactly one image. Architectures have their OCI names, such as
+/// `amd64`.
 public record ImageLayout(Path folder) {
   private static final JsonMapper JSON = new JsonMapper();
 
-  /// Writes an image into `folder`, which must not have one.
+  /// Writes an image into `folder`, which must not already contain one.
   ///
   /// @param name the image's name and tag, as in `nodewright/agent:0.21.0`
-  /// @param architecture as Go names it
-  /// @param layers the lowest first; their files are copied
+  /// @param layers base layer first; their files are copied
   public static ImageLayout write(
       Path folder, String name, String architecture, ImageConfig config, List<PackedLayer> layers)
       throws IOException {
@@ -43,10 +41,10 @@ public record ImageLayout(Path folder) {
     return layout.naming(name, architecture, manifest);
   }
 
-  /// Makes `manifest`, whose blobs are here, the one image of this layout.
+  /// Writes an `index.json` whose only image is `manifest`. Its blobs must already be in the
+  /// layout.
   ///
   /// @param name the image's name and tag
-  /// @param architecture as Go names it
   public ImageLayout naming(String name, String architecture, Descriptor manifest)
       throws IOException {
     Files.writeString(folder.resolve("oci-layout"), "{\"imageLayoutVersion\":\"1.0.0\"}");
@@ -54,23 +52,22 @@ public record ImageLayout(Path folder) {
     return this;
   }
 
-  /// Writes an image that is this one with a layer on top.
+  /// Writes a new image that adds a layer to this one.
   ///
-  /// @param target the folder, which must not have an image
+  /// @param target a directory that does not contain an image yet
   /// @param name the new image's name and tag
-  /// @param architecture which of several images of this layout it stands on, as Go names it
-  /// @param labels added to those of this image
-  /// @throws IOException when this layout has no image of that architecture
+  /// @param architecture selects the base image if this layout has several
+  /// @param labels added to the base image's labels
+  /// @throws IOException if this layout has no image for that architecture
   public ImageLayout extended(
       Path target, String name, String architecture, Map<String, String> labels, PackedLayer layer)
       throws IOException {
     return new ExtendedImage(this, architecture).write(target, name, labels, layer);
   }
 
-  /// The layers of the image for that kind of computer, the lowest first, as files.
+  /// The layer files of the image for that architecture, base layer first.
   ///
-  /// @param architecture as Go names it
-  /// @throws IOException when this layout has none for it
+  /// @throws IOException if this layout has no such image
   public List<Path> layerFiles(String architecture) throws IOException {
     return new ExtendedImage(this, architecture).layers();
   }
@@ -82,7 +79,7 @@ public record ImageLayout(Path folder) {
 
   /// The image's manifest.
   ///
-  /// @throws IOException when this is no layout with exactly one image
+  /// @throws IOException unless the layout contains exactly one image
   public Descriptor manifest() throws IOException {
     JsonNode entry = entry();
     return new Descriptor(
@@ -96,24 +93,23 @@ public record ImageLayout(Path folder) {
     return entry().path("annotations").path("io.containerd.image.name").asString("");
   }
 
-  /// What computers it is for, as Go names it.
   public String architecture() throws IOException {
     return entry().path("platform").path("architecture").asString("");
   }
 
-  /// The configuration that the manifest names.
+  /// The descriptor of the image's configuration blob.
   public Descriptor config() throws IOException {
     return descriptor(read(manifest().digest()).path("config"));
   }
 
-  /// The layers that the manifest names, the lowest first.
+  /// The descriptors of the image's layers, base layer first.
   public List<Descriptor> layers() throws IOException {
     List<Descriptor> layers = new ArrayList<>();
     read(manifest().digest()).path("layers").forEach(layer -> layers.add(descriptor(layer)));
     return layers;
   }
 
-  /// Where the blob called `digest` lies.
+  /// The path of a blob. Rejects malformed digests.
   public Path blob(String digest) {
     if (!digest.matches("[a-z0-9]+:[0-9a-f]+")) {
       throw new UncheckedIOException(

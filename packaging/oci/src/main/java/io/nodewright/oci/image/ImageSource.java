@@ -7,16 +7,14 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// An image that somebody has: a folder in the OCI image layout, or the same as one file, as
-/// `skopeo copy`, `podman save --format oci-archive` and `docker save` (25 and newer) write it.
-///
-/// @param path the folder or the file
+/// A local image: an OCI layout directory, or a tar archive of one, as written by `skopeo copy`,
+/// `podman save --format oci-archive` and `docker save` (25 and newer).
 public record ImageSource(Path path) {
 
-  /// The image as a layout.
+  /// Opens the image as a layout.
   ///
-  /// @param work an empty folder, which an archive is unpacked into
-  /// @throws IOException when there is no image
+  /// @param work an empty directory into which an archive is extracted
+  /// @throws IOException if the path is not an image
   public ImageLayout layout(Path work) throws IOException {
     Path folder = path;
     if (Files.isRegularFile(path)) {
@@ -37,7 +35,7 @@ public record ImageSource(Path path) {
       new TarReader(in)
           .each(
               (entry, content) -> {
-                // Only names that a layout has: nothing is written elsewhere.
+                // Extract only known layout paths, so that nothing is written outside `work`.
                 boolean blob = entry.path().matches("blobs/sha256/[0-9a-f]{64}");
                 if (entry.header().isFile() && (blob || entry.path().equals("index.json"))) {
                   Path target = work.resolve(entry.path());

@@ -1,31 +1,29 @@
 package io.nodewright.oci.image;
 
-/// What OCI calls the parts of an image.
+/// The OCI and Docker media types that this project uses.
 public final class MediaTypes {
-  /// A list of manifests, one for each kind of computer.
+  /// An image index, which lists one manifest per platform.
   public static final String INDEX = "application/vnd.oci.image.index.v1+json";
 
-  /// A manifest: a configuration and layers.
+  /// An image manifest, which references a configuration and layers.
   public static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
 
-  /// What older registries have in the place of [#INDEX].
+  /// Docker's equivalent of [#INDEX].
   public static final String DOCKER_LIST =
       "application/vnd.docker.distribution.manifest.list.v2+json";
 
-  /// What older registries have in the place of [#MANIFEST].
+  /// Docker's equivalent of [#MANIFEST].
   public static final String DOCKER_MANIFEST =
       "application/vnd.docker.distribution.manifest.v2+json";
 
-  /// A configuration.
   public static final String CONFIG = "application/vnd.oci.image.config.v1+json";
 
-  /// A layer: tar in gzip.
   public static final String LAYER = "application/vnd.oci.image.layer.v1.tar+gzip";
 
-  /// A manifest's configuration when there is none: `{}`.
+  /// The placeholder configuration `{}` of an artifact manifest.
   public static final String EMPTY = "application/vnd.oci.empty.v1+json";
 
-  /// A list of components.
+  /// A CycloneDX SBOM.
   public static final String SBOM = "application/vnd.cyclonedx+json";
 
   private MediaTypes() {}

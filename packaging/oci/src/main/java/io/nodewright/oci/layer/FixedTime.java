@@ -10,15 +10,15 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The one time that all files of all images bear.
+/// The modification time of every file in an image. It is fixed so that builds are reproducible.
 public final class FixedTime {
-  /// The first second of 2026, as in the jars of this project.
+  /// The same timestamp as in this project's jars.
   public static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
 
   private FixedTime() {}
 
-  /// Gives it to all files and folders below `folder`, so that a program that is run there sees
-  /// what it will see in a container. A start cache holds only for jars of the same time.
+  /// Sets the time on every file and directory below `folder`, to match what a container will see.
+  /// An AOT cache is only valid for jars with the same modification time as in training.
   public static void stamp(Path folder) throws IOException {
     FileTime time = FileTime.from(AT);
     Files.walkFileTree(
@@ -27,7 +27,7 @@ public final class FixedTime {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
               throws IOException {
-            if (attributes.isRegularFile()) { // a link's own time is not written anyway
+            if (attributes.isRegularFile()) { // TarWriter sets the time of symlinks
               Files.setLastModifiedTime(file, time);
             }
             return FileVisitResult.CONTINUE;

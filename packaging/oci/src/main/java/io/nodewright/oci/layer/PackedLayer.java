@@ -2,13 +2,12 @@ package io.nodewright.oci.layer;
 
 import java.nio.file.Path;
 
-/// A layer as images have it.
+/// A gzip-compressed image layer on disk.
 ///
-/// @param title what it holds, in two words
-/// @param file the gzip file
-/// @param digest of the gzip file, as `sha256:…`
-/// @param size of the gzip file, in bytes
-/// @param contentDigest of the tar in it, as `sha256:…`; an image's configuration names this one
-/// @param contentSize of the tar in it, in bytes
+/// @param title a short description for the image history
+/// @param digest of the compressed file, as `sha256:…`
+/// @param size of the compressed file, in bytes
+/// @param contentDigest of the uncompressed tar; the OCI diff ID
+/// @param contentSize of the uncompressed tar, in bytes
 public record PackedLayer(
     String title, Path file, String digest, long size, String contentDigest, long contentSize) {}

@@ -20,16 +20,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
-/// Packs a folder into a layer.
+/// Packs a directory into a reproducible image layer, and computes digests.
 public final class Packing {
   private static final int BUFFER = 1 << 16;
 
   private Packing() {}
 
-  /// Packs what is below `folder` into the gzip file `target`.
+  /// Packs the contents of `folder` into the gzip file `target`.
   ///
-  /// @param title what the layer holds, in two words
-  /// @param belongs which paths, relative to the folder, belong to this layer
+  /// @param title a short description for the image history
+  /// @param belongs selects the paths to include, relative to `folder`
   public static PackedLayer pack(String title, Path folder, Predicate<Path> belongs, Path target)
       throws IOException {
     MessageDigest packed = sha256();
@@ -57,7 +57,7 @@ public final class Packing {
     return named(digest);
   }
 
-  /// The SHA-256 of what is in `file` as `sha256:…`.
+  /// The SHA-256 of the file's content as `sha256:…`.
   public static String digest(Path file) throws IOException {
     MessageDigest digest = sha256();
     try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
@@ -84,17 +84,17 @@ public final class Packing {
     }
   }
 
-  /// Without set-user-id bits: nothing in these images is to gain rights.
+  /// The permission bits without setuid and setgid, so that no file can raise privileges.
   private static int mode(Path path) throws IOException {
     Set<PosixFilePermission> permissions =
         Files.getPosixFilePermissions(path, LinkOption.NOFOLLOW_LINKS);
     int mode = 0;
     for (PosixFilePermission permission : PosixFilePermission.values()) {
-      // From the owner's reading down to the others' executing, as the bits are.
+      // The enum constants are in bit order, from OWNER_READ down to OTHERS_EXECUTE.
       mode = mode << 1 | (permissions.contains(permission) ? 1 : 0);
     }
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && mode == 0777) {
-      return 01777; // a folder for everyone is one for temporary files
+      return 01777; // world-writable directories such as /tmp get the sticky bit
     }
     return mode;
   }

@@ -22,7 +22,7 @@ public final class TarReader {
     this.tar = new TarArchiveInputStream(in, StandardCharsets.UTF_8.name());
   }
 
-  /// One entry.
+  /// A tar entry.
   ///
   /// @param path without a leading `./` or `/` and without a trailing slash
   public record Entry(String path, TarArchiveEntry header) {}

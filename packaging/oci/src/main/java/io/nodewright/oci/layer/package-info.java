@@ -1,5 +1,5 @@
-/// A layer of an image: a folder of files, packed so that equal folders give equal bytes. Nobody's
-/// user names, clocks or order of files get in: owner 0:0, one time for all, sorted paths.
+/// Reads and writes image layers. Packing is reproducible: entries are sorted, and all have owner
+/// 0:0 and the same timestamp.
 @NullMarked
 package io.nodewright.oci.layer;
 

@@ -7,9 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// Which proxy leads to a server: the one that the kubeconfig names, else that of the environment,
-/// by the rules of kubectl (`HTTPS_PROXY`, `HTTP_PROXY`, `NO_PROXY`, and the same in small
-/// letters).
+/// Chooses the proxy for a server as kubectl does: the kubeconfig's `proxy-url`, else
+/// `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` in upper or lower case.
 public final class ProxyRules {
 
   private static final Map<String, Integer> PORTS =
@@ -19,8 +18,8 @@ public final class ProxyRules {
 
   /// The proxy for a server; empty for a direct connection.
   ///
-  /// @param named by the kubeconfig; empty when it names none
-  /// @throws IllegalArgumentException when the proxy is none that can be used
+  /// @param named the kubeconfig's `proxy-url`; may be empty
+  /// @throws IllegalArgumentException if the proxy URL is invalid
   public static Optional<URI> of(URI server, String named, Map<String, String> env) {
     if (!named.isEmpty()) {
       return Optional.of(proxy("proxy-url", named));
@@ -48,7 +47,7 @@ public final class ProxyRules {
             : URI.create("%s://%s:%d".formatted(proxy.getScheme(), proxy.getRawAuthority(), port));
       }
     } catch (IllegalArgumentException e) {
-      // said below, without what may be a password
+      // Reported below without the URL, which may contain a password.
     }
     throw new IllegalArgumentException(
         from
@@ -56,7 +55,7 @@ public final class ProxyRules {
             + " socks5://host:port");
   }
 
-  /// Whether the environment says that no proxy leads there; none ever leads to this computer.
+  /// Whether the server matches the `NO_PROXY` list. Loopback addresses always bypass the proxy.
   private static boolean spared(URI server, String list) {
     String host = server.getHost().toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
     Optional<InetAddress> address = literal(host);
@@ -72,7 +71,8 @@ public final class ProxyRules {
                     || (address.isPresent() ? within(address.get(), each) : below(host, each)));
   }
 
-  /// `example.com` is that and all below it, `.example.com` and `*.example.com` only what is below.
+  /// `example.com` matches that domain and its subdomains; `.example.com` and `*.example.com` match
+  /// only subdomains.
   private static boolean below(String host, String entry) {
     String domain = entry.startsWith("*.") ? entry.substring(1) : entry;
     return domain.startsWith(".")
@@ -80,7 +80,7 @@ public final class ProxyRules {
         : host.equals(domain) || host.endsWith("." + domain);
   }
 
-  /// Whether an address is that one, or in that network.
+  /// Whether the address matches an entry that is an IP address or a CIDR range.
   private static boolean within(InetAddress address, String entry) {
     int slash = entry.indexOf('/');
     Optional<InetAddress> other = literal(slash < 0 ? entry : entry.substring(0, slash));

@@ -11,17 +11,14 @@ import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Turns credentials into the `Authorization` header that a registry asks for.
-///
-/// @param credentials the user's
-/// @param http asks a token server
+/// Answers a registry's authentication challenge, fetching a bearer token if needed.
 record Authorization(Credentials credentials, RegistryHttp http) {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String CLIENT = "nodewright-images";
 
-  /// The header's value; empty when there is nothing to show.
+  /// The value for the `Authorization` header; empty for basic authentication without credentials.
   ///
-  /// @throws IOException when the token server refuses, or the challenge is of an unknown kind
+  /// @throws IOException if the token request fails or the scheme is not supported
   String answer(Challenge challenge, String repository) throws IOException, InterruptedException {
     return switch (challenge.scheme()) {
       case "basic" -> credentials.known() ? basic() : "";

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// How a registry wants to be shown credentials: its `WWW-Authenticate` header.
+/// A registry's parsed `WWW-Authenticate` header.
 ///
 /// @param scheme `basic` or `bearer`
 /// @param parameters such as `realm`, `service` and `scope`

@@ -1,14 +1,14 @@
 package io.nodewright.oci.registry;
 
-/// What a user shows to a registry.
+/// Credentials for a registry.
 ///
-/// @param user a name; empty when there is a token alone
-/// @param secret a password, or with an empty name an identity token
+/// @param user empty for an identity token
+/// @param secret the password or identity token
 public record Credentials(String user, String secret) {
-  /// Nobody.
+  /// Anonymous access.
   public static final Credentials NONE = new Credentials("", "");
 
-  /// Whether there is anything to show.
+  /// False for anonymous access.
   public boolean known() {
     return !secret.isEmpty();
   }

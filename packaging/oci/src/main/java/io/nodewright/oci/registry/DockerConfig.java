@@ -13,17 +13,17 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// `~/.docker/config.json`, as `docker login` and `podman login` write it. The reader in jib-core
-/// 0.27 ignores identity tokens other than Azure's.
+/// Reads registry credentials from `~/.docker/config.json`, as written by `docker login` and
+/// `podman login`. jib-core 0.27 is not used because it ignores identity tokens other than Azure's.
 ///
-/// @param file its path; it need not exist
+/// @param file need not exist
 public record DockerConfig(Path file) {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String DOCKER_HUB = "docker.io";
   private static final String DOCKER_HUB_KEY = "https://index.docker.io/v1/";
   private static final String TOKEN_USER = "<token>";
 
-  /// The file that the environment names: in `$DOCKER_CONFIG`, else in `~/.docker`.
+  /// The config file in `$DOCKER_CONFIG`, or else in `~/.docker`.
   public static DockerConfig of(Map<String, String> environment) {
     String folder = environment.getOrDefault("DOCKER_CONFIG", "");
     Path where =
@@ -31,9 +31,9 @@ public record DockerConfig(Path file) {
     return new DockerConfig(where.resolve("config.json"));
   }
 
-  /// What the user has for registry `host`; a helper program is asked where one is named.
+  /// The user's credentials for a registry. Runs a credential helper if one is configured.
   ///
-  /// @throws IOException when the file is no such file, or the helper fails
+  /// @throws IOException if the file is malformed or the helper cannot be run
   public Credentials credentials(String host) throws IOException {
     if (!Files.isRegularFile(file)) {
       return Credentials.NONE;
@@ -80,13 +80,13 @@ public record DockerConfig(Path file) {
         return new Credentials(both.substring(0, colon), both.substring(colon + 1));
       }
     } catch (IllegalArgumentException _) {
-      // said below
+      // Reported below without the value, which is secret.
     }
     throw new IOException(
         file + ": auths." + name + ".auth: expected base64-encoded USER:PASSWORD");
   }
 
-  /// Asks `docker-credential-NAME get`; it answers with JSON, or fails when it has nothing.
+  /// Runs `docker-credential-NAME get`, which prints JSON or fails if it has no credentials.
   private static Credentials fromHelper(String name, String host) throws IOException {
     Process process =
         new ProcessBuilder("docker-credential-" + name, "get")

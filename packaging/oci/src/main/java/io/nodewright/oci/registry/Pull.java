@@ -11,7 +11,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Fetches one image from a registry.
+/// Pulls one image from a registry.
 public final class Pull {
   private static final JsonMapper JSON = new JsonMapper();
   private static final List<String> LISTS = List.of(MediaTypes.INDEX, MediaTypes.DOCKER_LIST);
@@ -19,8 +19,8 @@ public final class Pull {
   private final RegistryImage image;
   private final RepositoryClient client;
 
-  /// @param plain whether to speak without TLS; for this computer itself that is so anyway
-  /// @throws IllegalArgumentException when it names no registry
+  /// @param plain whether to use HTTP instead of HTTPS; implied for localhost
+  /// @throws IllegalArgumentException if the image's registry is invalid
   public Pull(RegistryImage image, boolean plain, Credentials credentials) {
     this.image = image;
     this.client =
@@ -28,11 +28,11 @@ public final class Pull {
             Registry.parse(image.registry(), plain), image.name(), credentials, System.getenv());
   }
 
-  /// Fetches it; what comes is what its digests say, or nothing.
+  /// Downloads the image and verifies its digests.
   ///
-  /// @param architecture which image of several under that name, as Go names it
-  /// @param folder an empty folder
-  /// @throws IOException when there is none, or it cannot be had
+  /// @param folder an empty directory
+  /// @param architecture selects one image of a multi-architecture index, such as `amd64`
+  /// @throws IOException if the image does not exist or cannot be downloaded
   public ImageLayout into(Path folder, String architecture) throws IOException {
     ImageLayout layout = new ImageLayout(folder);
     Files.createDirectories(folder.resolve("blobs/sha256"));
@@ -85,7 +85,7 @@ public final class Pull {
     }
     Path file = layout.blob(digest);
     if (Files.exists(file)) {
-      return; // an image may have one layer twice
+      return; // an image may contain the same layer twice
     }
     client.download(digest, file);
     String came = Packing.digest(file);

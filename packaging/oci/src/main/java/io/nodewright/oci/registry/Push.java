@@ -17,7 +17,7 @@ import java.util.SequencedMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Pushes one image: of one kind of computer, or of several under one name.
+/// Pushes a single-architecture or multi-architecture image to a registry.
 public final class Push {
   private static final JsonMapper JSON = new JsonMapper();
   private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.UTF_8);
@@ -25,12 +25,12 @@ public final class Push {
   private final RepositoryClient client;
   private int uploads;
 
-  /// @param name the image's name, which follows the registry's path
+  /// @param name the image name, which is appended to the registry's path
   public Push(Registry registry, String name, Credentials credentials) {
     this.client = new RepositoryClient(registry, name, credentials, System.getenv());
   }
 
-  /// How many blobs were uploaded; others were there already.
+  /// The number of blobs uploaded, not counting those that the registry already had.
   public int uploads() {
     return uploads;
   }
@@ -40,18 +40,17 @@ public final class Push {
     return client.manifest(tag, RepositoryClient.IMAGES).map(StoredManifest::digest);
   }
 
-  /// The digest that [#images] gives the tag.
+  /// The digest that the tag will have after [#images] has pushed these images.
   public static String digest(List<ImageLayout> images) throws IOException {
     return images.size() == 1
         ? images.getFirst().manifest().digest()
         : Packing.digest(index(images));
   }
 
-  /// Pushes `images` under `tag`.
+  /// Pushes the images under one tag, as an index if there are several.
   ///
-  /// @param images one for each kind of computer
-  /// @return the digest that the tag stands for
-  /// @throws IOException when the registry refuses something; the text says what
+  /// @param images one per architecture
+  /// @return the digest that the tag points to
   public String images(List<ImageLayout> images, String tag) throws IOException {
     for (ImageLayout image : images) {
       blobs(image);
@@ -68,7 +67,7 @@ public final class Push {
     return Packing.digest(index);
   }
 
-  /// Pushes the list of an image's components as something that belongs to the image.
+  /// Pushes an SBOM as an OCI artifact that refers to the image.
   ///
   /// @param components the CycloneDX file
   public void components(ImageLayout image, Path components) throws IOException {
@@ -96,7 +95,8 @@ public final class Push {
     }
   }
 
-  /// Registries that keep no list of what belongs to a manifest have it under a tag instead.
+  /// The fallback for registries without the referrers API: lists the artifact in an index that is
+  /// tagged with the subject's digest.
   private void belonging(String subject, Map<String, Object> entry, String digest)
       throws IOException {
     String tag = subject.replace(':', '-');

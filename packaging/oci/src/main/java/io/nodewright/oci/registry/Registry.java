@@ -2,18 +2,18 @@ package io.nodewright.oci.registry;
 
 import java.net.URI;
 
-/// A place for images: a registry and a path in it.
+/// A registry host and a repository prefix.
 ///
-/// @param host with a port where it has one
-/// @param path in front of each image's name; may be empty
-/// @param plain whether it is spoken to without TLS
+/// @param host may include a port
+/// @param path prepended to each image name; may be empty
+/// @param plain whether to use HTTP instead of HTTPS
 public record Registry(String host, String path, boolean plain) {
   private static final String DOCKER_HUB = "docker.io";
 
   /// Parses `HOST[:PORT][/PATH]`.
   ///
-  /// @param plain whether to speak without TLS; for this computer itself that is so anyway
-  /// @throws IllegalArgumentException when there is no host in it
+  /// @param plain whether to use HTTP instead of HTTPS; implied for localhost
+  /// @throws IllegalArgumentException if the text does not start with a host name
   public static Registry parse(String text, boolean plain) {
     int slash = text.indexOf('/');
     String host = slash < 0 ? text : text.substring(0, slash);
@@ -33,12 +33,12 @@ public record Registry(String host, String path, boolean plain) {
     return path.isEmpty() ? name : path + "/" + name;
   }
 
-  /// The full name of image `name`, as nodes pull it.
+  /// The full image reference, as nodes pull it.
   public String reference(String name, String tag) {
     return "%s/%s:%s".formatted(host, repository(name), tag);
   }
 
-  /// Where the protocol's `/v2/…` is.
+  /// The URL of a registry API path below `/v2/`.
   URI uri(String rest) {
     String server = host.equals(DOCKER_HUB) ? "registry-1.docker.io" : host;
     return URI.create((plain ? "http://" : "https://") + server + "/v2/" + rest);

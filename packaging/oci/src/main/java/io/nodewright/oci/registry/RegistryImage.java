@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The name of an image in a registry.
+/// A parsed image reference.
 ///
-/// @param registry the registry and the path in it, as [Registry#parse] reads it
-/// @param name the last part of the image's name
-/// @param reference a tag, or a digest
+/// @param registry the host and repository prefix, in the format of [Registry#parse]
+/// @param name the last component of the repository
+/// @param reference a tag or a digest
 public record RegistryImage(String registry, String name, String reference) {
   private static final String PART = "[a-z0-9]+(?:[._-]+[a-z0-9]+)*";
   private static final Pattern FORM =
@@ -19,16 +19,16 @@ public record RegistryImage(String registry, String name, String reference) {
               + "(?:@(?<digest>sha256:[0-9a-f]{64}))?");
   private static final String DOCKER_HUB = "docker.io";
 
-  /// Reads `HOST[:PORT]/[PATH/]NAME[:TAG][@DIGEST]`; without both of these it is tag `latest`.
+  /// Parses `HOST[:PORT]/[PATH/]NAME[:TAG][@DIGEST]`. The tag defaults to `latest`.
   ///
-  /// @return nothing when it has another form
+  /// @return empty if the text has another format
   public static Optional<RegistryImage> parse(String text) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
       return Optional.empty();
     }
     String path = matcher.group("path");
-    // Images of that registry's own have no path in what people write.
+    // Docker Hub's official images are in the implicit "library" namespace.
     String own = path.isEmpty() && matcher.group("host").equals(DOCKER_HUB) ? "/library" : path;
     String tag = matcher.group("tag") == null ? "latest" : matcher.group("tag");
     return Optional.of(
@@ -38,13 +38,12 @@ public record RegistryImage(String registry, String name, String reference) {
             matcher.group("digest") == null ? tag : matcher.group("digest")));
   }
 
-  /// The registry alone, with its port where it has one.
+  /// The registry's host, including the port if there is one.
   public String host() {
     int slash = registry.indexOf('/');
     return slash < 0 ? registry : registry.substring(0, slash);
   }
 
-  /// As people write it.
   @Override
   public String toString() {
     return registry + "/" + name + (reference.contains(":") ? "@" : ":") + reference;

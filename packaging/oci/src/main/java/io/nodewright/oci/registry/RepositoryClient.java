@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
-/// One repository of a registry.
+/// A client for one repository of a registry.
 ///
 /// jib-core 0.27 cannot replace this client. It returns only parsed manifests, which loses their
 /// bytes and the `artifactType` of referrers; it hides the `OCI-Subject` header; and it allows
@@ -38,7 +38,7 @@ final class RepositoryClient {
 
   private static final Duration ANSWER = Duration.ofMinutes(10);
 
-  /// An upload may take as long as it needs at this many bytes per second.
+  /// The slowest upload rate that the timeout allows for, in bytes per second.
   private static final long SLOWEST_UPLOAD = 50_000;
 
   private static final int UPLOAD_ATTEMPTS = 4;
@@ -82,7 +82,7 @@ final class RepositoryClient {
 
   /// Stores a manifest under a tag or its digest.
   ///
-  /// @return whether the registry keeps the list of what belongs to another manifest itself
+  /// @return whether the registry indexed its `subject`, and so supports the referrers API
   boolean putManifest(String reference, String mediaType, byte[] content) throws IOException {
     HttpResponse<String> response =
         send(
@@ -93,10 +93,10 @@ final class RepositoryClient {
     return response.headers().firstValue("OCI-Subject").isPresent();
   }
 
-  /// The manifest under `reference`, if there is one.
+  /// Fetches a manifest; empty if it does not exist.
   ///
   /// @param reference a tag or a digest
-  /// @param mediaTypes what is understood
+  /// @param mediaTypes for the `Accept` header
   Optional<StoredManifest> manifest(String reference, List<String> mediaTypes) throws IOException {
     HttpResponse<String> response =
         send(
@@ -113,7 +113,7 @@ final class RepositoryClient {
             type.replaceAll(";.*", "").strip(), response.body().getBytes(StandardCharsets.UTF_8)));
   }
 
-  /// Writes what the repository has as blob `digest` into `file`.
+  /// Downloads a blob into `file`.
   void download(String digest, Path file) throws IOException {
     HttpResponse<String> response =
         send(
@@ -179,7 +179,7 @@ final class RepositoryClient {
     return send(request, BodyHandlers.ofString());
   }
 
-  /// Sends a request, and once more with credentials when they are asked for.
+  /// Sends a request, and repeats it with credentials if the registry answers 401.
   private HttpResponse<String> send(HttpRequest.Builder request, BodyHandler<String> body)
       throws IOException {
     try {
@@ -216,7 +216,7 @@ final class RepositoryClient {
     }
   }
 
-  /// Sends a request to where the registry says that its answer is.
+  /// Sends a request and follows redirects, except from HTTPS to HTTP.
   private HttpResponse<String> followed(HttpRequest.Builder request, BodyHandler<String> body)
       throws IOException, InterruptedException {
     HttpRequest.Builder next = request.copy();
@@ -242,15 +242,15 @@ final class RepositoryClient {
   private HttpRequest signed(HttpRequest.Builder request) {
     long bytes = request.build().bodyPublisher().map(BodyPublisher::contentLength).orElse(0L);
     HttpRequest.Builder copy = request.copy().timeout(ANSWER.plusSeconds(bytes / SLOWEST_UPLOAD));
-    // What a storage server that a registry hands over to wants is in its address.
+    // Never send credentials to a redirect target on another host; its URL is already signed.
     if (!header.isEmpty() && sameHost(copy.build().uri())) {
       copy.setHeader("Authorization", header);
     }
     return copy.build();
   }
 
-  /// A port forward to a registry with TLS is on localhost too. Go and nginx both name HTTPS in
-  /// their answer to a plain request.
+  /// Detects a TLS registry on localhost, such as one behind a port forward. Go servers and nginx
+  /// both mention HTTPS when they reject a plain HTTP request.
   private boolean requiresTls() throws IOException, InterruptedException {
     return http.send(
             HttpRequest.newBuilder(registry.uri("")).timeout(ANSWER).build(),

@@ -2,10 +2,9 @@ package io.nodewright.oci.registry;
 
 import io.nodewright.oci.layer.Packing;
 
-/// A manifest or a list of manifests, as a registry has it.
+/// A manifest or index as downloaded from a registry.
 ///
-/// @param mediaType what it is
-/// @param content its bytes, which its digest is about
+/// @param content the exact bytes, from which the digest is computed
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record StoredManifest(String mediaType, byte[] content) {
   String digest() {

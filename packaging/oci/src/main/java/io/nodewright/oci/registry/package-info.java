@@ -1,5 +1,5 @@
-/// Pushes images to a registry by the OCI distribution protocol, with the credentials that the user
-/// has for `docker` and `podman`.
+/// Pushes and pulls images with the OCI distribution protocol, using the user's `docker` or
+/// `podman` credentials.
 @NullMarked
 package io.nodewright.oci.registry;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Images in their two forms.
+/// Writing images as OCI layouts and archives.
 class ImageLayoutTest {
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -41,7 +41,7 @@ class ImageLayoutTest {
   }
 
   @Test
-  @DisplayName("what is written is read again: name, architecture, layers in order")
+  @DisplayName("the name, architecture and layer order survive a round trip")
   void readAgain() throws IOException {
     ImageLayout layout = write("one");
     assertEquals("example/agent:1.2.3", layout.name());
@@ -63,13 +63,13 @@ class ImageLayoutTest {
   }
 
   @Test
-  @DisplayName("the same image twice has the same digest")
+  @DisplayName("writing the same image twice gives the same digest")
   void reproducible() throws IOException {
     assertEquals(write("one").manifest(), write("two").manifest());
   }
 
   @Test
-  @DisplayName("the user is a number, so that a cluster can tell that it is not root")
+  @DisplayName("the configuration has the numeric user, the labels and the diff IDs")
   void user() throws IOException {
     ImageLayout layout = write("one");
     JsonNode config = tree(layout.blob(layout.config().digest()));
@@ -81,7 +81,7 @@ class ImageLayoutTest {
   }
 
   @Test
-  @DisplayName("an archive has the layout and what docker load reads")
+  @DisplayName("an archive contains the OCI layout and Docker's manifest.json")
   void archive() throws IOException {
     ImageLayout layout = write("one");
     Path archive = folder.resolve("one.tar");
@@ -102,7 +102,7 @@ class ImageLayoutTest {
   }
 
   @Test
-  @DisplayName("a folder with several images is refused, with how many it has")
+  @DisplayName("a layout with several images is rejected")
   void several() throws IOException {
     ImageLayout layout = write("one");
     Files.writeString(layout.folder().resolve("index.json"), "{\"manifests\":[{},{}]}");

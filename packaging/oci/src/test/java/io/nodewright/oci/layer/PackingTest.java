@@ -17,12 +17,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Layers of folders.
+/// Packing directories into layers.
 class PackingTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("equal files give equal bytes, whatever their times and the order they were made in")
+  @DisplayName("the digest does not depend on file times or creation order")
   void reproducible() throws IOException {
     Path one = tree("one", "a", "b", "c");
     Path two = tree("two", "c", "a", "b");
@@ -31,7 +31,7 @@ class PackingTest {
   }
 
   @Test
-  @DisplayName("another content is another layer")
+  @DisplayName("different content gives a different digest")
   void different() throws IOException {
     Path one = tree("one", "a");
     String before = pack(one).digest();
@@ -40,7 +40,7 @@ class PackingTest {
   }
 
   @Test
-  @DisplayName("both digests are those of the bytes")
+  @DisplayName("the compressed and uncompressed digests match the bytes")
   void digests() throws IOException {
     PackedLayer layer = pack(tree("one", "a"));
     byte[] packed = Files.readAllBytes(layer.file());
@@ -54,7 +54,7 @@ class PackingTest {
   }
 
   @Test
-  @DisplayName("modes are kept, a folder for everyone gets the sticky bit, nothing gains rights")
+  @DisplayName("modes are kept without setuid, and world-writable directories become sticky")
   void modes() throws IOException {
     Path root = tree("one", "a");
     Files.setPosixFilePermissions(root.resolve("a"), PosixFilePermissions.fromString("rwxr-x--x"));
@@ -66,7 +66,7 @@ class PackingTest {
   }
 
   @Test
-  @DisplayName("only what belongs to the layer is in it")
+  @DisplayName("only selected paths are packed")
   void chosen() throws IOException {
     Path root = tree("one", "a", "b");
     PackedLayer layer =
@@ -75,7 +75,7 @@ class PackingTest {
   }
 
   @Test
-  @DisplayName("a stamped folder has the time that layers write")
+  @DisplayName("stamp sets the fixed time on files and directories")
   void stamped() throws IOException {
     Path root = tree("one", "a");
     FixedTime.stamp(root);

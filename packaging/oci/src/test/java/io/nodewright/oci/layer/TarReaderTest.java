@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Archives that another program wrote.
+/// Reads archives that the `tar` command wrote.
 class TarReaderTest {
 
   private static final String LONG = "a".repeat(90) + "/" + "b".repeat(120);
@@ -27,7 +27,7 @@ class TarReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"gnu", "pax", "posix"})
-  @DisplayName("files, links and long names of tar's own formats")
+  @DisplayName("files, symlinks and long names are read in every tar format")
   void formats(String format) throws IOException, InterruptedException {
     Path root = Files.createDirectory(folder.resolve("root"));
     Path deep = root.resolve(LONG);
@@ -63,7 +63,7 @@ class TarReaderTest {
   }
 
   @Test
-  @DisplayName("what is no archive is refused")
+  @DisplayName("input that is not a tar archive is rejected")
   void none() {
     byte[] text = "this is no archive. ".repeat(100).getBytes(StandardCharsets.UTF_8);
     assertThrows(

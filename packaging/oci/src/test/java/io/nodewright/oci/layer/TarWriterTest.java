@@ -11,12 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// What a reader finds in an archive of ours.
+/// Reads back the archives that [TarWriter] writes.
 class TarWriterTest {
   private static final String LONG = "a-name-that-is-far-longer-than-fits/".repeat(4) + "file";
 
   @Test
-  @DisplayName("files, folders and links come back, those with long names too")
+  @DisplayName("files, directories and symlinks survive a round trip, even with long names")
   void comeBack() throws IOException {
     ByteArrayOutputStream archive = new ByteArrayOutputStream();
     try (TarWriter tar = new TarWriter(archive)) {

@@ -8,11 +8,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What `NO_PROXY` spares, by the rules of Go's programs (contract 07 §3).
+/// `NO_PROXY` matching, which follows the rules of Go programs such as kubectl.
 class ProxyRulesTest {
 
   @ParameterizedTest(name = "{0} with NO_PROXY={1}: {2}")
-  @DisplayName("a server is spared by its name, its domain or its network")
+  @DisplayName("NO_PROXY matches a server by name, domain or network")
   @CsvSource(
       delimiter = '|',
       textBlock =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Answers to what registries ask for, with a token server that notes what it is asked.
+/// Registry authentication, against a token server that records its requests.
 class AuthorizationTest {
   private final List<String> asked = new CopyOnWriteArrayList<>();
   private HttpServer server;
@@ -54,7 +54,7 @@ class AuthorizationTest {
   }
 
   @Test
-  @DisplayName("a token is asked for with name and password, for the scope that the registry names")
+  @DisplayName("a token is requested with the user's password for the scope in the challenge")
   void token() throws Exception {
     assertEquals("Bearer t-1", answer(new Credentials("ann", "sesame")));
     assertEquals(
@@ -63,7 +63,7 @@ class AuthorizationTest {
   }
 
   @Test
-  @DisplayName("an identity token is exchanged for one")
+  @DisplayName("an identity token is exchanged for a bearer token")
   void identityToken() throws Exception {
     assertEquals("Bearer t-1", answer(new Credentials("", "long-lived")));
     assertEquals(
@@ -74,7 +74,7 @@ class AuthorizationTest {
   }
 
   @Test
-  @DisplayName("a token server that refuses is said with the scope and without the secret")
+  @DisplayName("a denied token request reports the scope but not the secret")
   void refused() {
     status = 403;
     IOException refused =

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What is found in a user's `config.json`.
+/// Reading credentials from Docker's `config.json`.
 class DockerConfigTest {
   private static final String PACKED =
       Base64.getEncoder().encodeToString("ann:a:b".getBytes(StandardCharsets.UTF_8));
@@ -36,7 +36,7 @@ class DockerConfigTest {
         arguments(
             "an address", "{\"auths\":{\"https://r.example\":" + entry + "}}", "r.example", ann),
         arguments(
-            "an old address",
+            "a legacy v1 URL",
             "{\"auths\":{\"https://r.example/v1/\":" + entry + "}}",
             "r.example",
             ann),
@@ -46,7 +46,7 @@ class DockerConfigTest {
             "docker.io",
             ann),
         arguments(
-            "name and password apart",
+            "separate username and password fields",
             "{\"auths\":{\"r.example\":{\"username\":\"ann\",\"password\":\"a:b\"}}}",
             "r.example",
             ann),
@@ -60,7 +60,7 @@ class DockerConfigTest {
             "{\"auths\":{\"r.example\":" + entry + "}}",
             "s.example",
             Credentials.NONE),
-        arguments("an empty file", "{}", "r.example", Credentials.NONE));
+        arguments("an empty config", "{}", "r.example", Credentials.NONE));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -77,7 +77,7 @@ class DockerConfigTest {
   }
 
   @Test
-  @DisplayName("a damaged entry is said with its place, and without what it holds")
+  @DisplayName("a malformed entry is reported by its key, without its value")
   void damaged() throws IOException {
     DockerConfig config = config("{\"auths\":{\"r.example\":{\"auth\":\"!secret!\"}}}");
     IOException refused = assertThrows(IOException.class, () -> config.credentials("r.example"));
@@ -86,13 +86,13 @@ class DockerConfigTest {
   }
 
   @Test
-  @DisplayName("credentials do not show their secret")
+  @DisplayName("toString does not reveal the secret")
   void hidden() {
     assertFalse(new Credentials("ann", "sesame").toString().contains("sesame"));
   }
 
   @Test
-  @DisplayName("DOCKER_CONFIG names another folder")
+  @DisplayName("DOCKER_CONFIG overrides the directory")
   void elsewhere() {
     assertEquals(Path.of("/x/config.json"), DockerConfig.of(Map.of("DOCKER_CONFIG", "/x")).file());
   }

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// A real registry on this computer, built from its Go module; wants credentials.
+/// A real registry on this machine, built from its Go module. Requires authentication.
 final class LocalRegistry implements AutoCloseable {
   static final Credentials WRITER = new Credentials("writer", "open-sesame");
   private static final String HASH =
@@ -57,7 +57,7 @@ final class LocalRegistry implements AutoCloseable {
     return registry;
   }
 
-  /// What `push` is told.
+  /// The registry's `host:port`.
   String address() {
     return "127.0.0.1:" + port;
   }
@@ -73,7 +73,7 @@ final class LocalRegistry implements AutoCloseable {
       URI uri = URI.create("http://" + address() + "/v2/");
       return ((HttpURLConnection) uri.toURL().openConnection()).getResponseCode() == 401;
     } catch (IOException e) {
-      return false; // not there yet
+      return false; // not listening yet
     }
   }
 

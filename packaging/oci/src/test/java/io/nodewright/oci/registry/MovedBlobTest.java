@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A registry that keeps its blobs on another server.
+/// A registry that redirects blob downloads to a storage server.
 class MovedBlobTest {
   private static final String DIGEST = "sha256:" + "0".repeat(64);
 
@@ -65,7 +65,7 @@ class MovedBlobTest {
   }
 
   @Test
-  @DisplayName("is followed there, and no credentials go along")
+  @DisplayName("the redirect is followed without sending credentials")
   void followed() throws IOException {
     RepositoryClient client =
         new RepositoryClient(

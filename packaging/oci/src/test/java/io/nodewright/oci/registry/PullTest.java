@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Fetches from a real registry what was pushed to it.
+/// Pulls images from a real registry.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PullTest {
@@ -40,7 +40,7 @@ class PullTest {
   }
 
   @Test
-  @DisplayName("what is fetched by its tag or its digest is what was pushed, blob by blob")
+  @DisplayName("an image pulled by tag or digest has the same blobs as the one pushed")
   void same() throws IOException {
     ImageLayout pushed = pushed("same", "amd64");
     String digest = pushed.manifest().digest();
@@ -57,7 +57,7 @@ class PullTest {
   }
 
   @Test
-  @DisplayName("of several kinds of computers under one name the one that is asked for is fetched")
+  @DisplayName("the requested architecture is pulled from a multi-architecture image")
   void severalKinds() throws IOException {
     List<ImageLayout> both = List.of(image("both", "amd64"), image("both", "arm64"));
     push("both", both);
@@ -72,7 +72,7 @@ class PullTest {
   }
 
   @Test
-  @DisplayName("a name that the registry does not have is said by that name")
+  @DisplayName("the error for a missing image names it")
   void absent() throws IOException {
     pushed("there", "amd64");
     IOException tag =
@@ -81,7 +81,7 @@ class PullTest {
   }
 
   @Test
-  @DisplayName("without credentials it is refused with what to do")
+  @DisplayName("without credentials, the error suggests docker login")
   void refused() throws IOException {
     pushed("guarded", "amd64");
     Pull stranger = new Pull(name("guarded", "1"), false, Credentials.NONE);
@@ -91,7 +91,7 @@ class PullTest {
   }
 
   @Test
-  @DisplayName("a blob that is not what its digest says is not taken")
+  @DisplayName("a blob that does not match its digest is rejected")
   void damaged() throws IOException {
     ImageLayout pushed = pushed("damaged", "amd64");
     String digest = pushed.layers().getFirst().digest();

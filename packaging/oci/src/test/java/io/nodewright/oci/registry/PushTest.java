@@ -44,7 +44,7 @@ class PushTest {
   }
 
   @Test
-  @DisplayName("a pushed image is what was built, by tag and by digest")
+  @DisplayName("a pushed image is available by tag and by digest")
   void pushed() throws IOException {
     ImageLayout image = image("pushed", "amd64");
     Push push = push("pushed", LocalRegistry.WRITER);
@@ -71,7 +71,7 @@ class PushTest {
   }
 
   @Test
-  @DisplayName("images of two kinds of computers have one name")
+  @DisplayName("images for two architectures are pushed under one tag")
   void severalKinds() throws IOException {
     List<ImageLayout> both = List.of(image("both", "amd64"), image("both", "arm64"));
     push("both", LocalRegistry.WRITER).images(both, "1");
@@ -86,7 +86,7 @@ class PushTest {
   }
 
   @Test
-  @DisplayName("the list of components is found from the image, once, however often it is pushed")
+  @DisplayName("an SBOM is listed once among the image's referrers, even if pushed twice")
   void components() throws IOException {
     ImageLayout image = image("listed", "amd64");
     Push push = push("listed", LocalRegistry.WRITER);
@@ -106,7 +106,7 @@ class PushTest {
   }
 
   @Test
-  @DisplayName("wrong credentials are refused with what to do, and without the secret")
+  @DisplayName("wrong credentials give an error that suggests docker login and omits the secret")
   void refused() throws IOException {
     ImageLayout image = image("refused", "amd64");
     Push push = push("refused", new Credentials("writer", "wrong-word"));

@@ -7,12 +7,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Names of images.
+/// Parsing image references.
 class RegistryImageTest {
   private static final String DIGEST =
       "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
 
-  @ParameterizedTest(name = "{0} is {2} of {1}, at {3}")
+  @ParameterizedTest(name = "{0} has registry {1}, name {2} and reference {3}")
   @CsvSource({
     "registry.example/team/base:1.2, registry.example/team, base, 1.2",
     "registry.example/base, registry.example, base, latest",
@@ -29,7 +29,7 @@ class RegistryImageTest {
         Optional.of(new RegistryImage(registry, name, reference)), RegistryImage.parse(text));
   }
 
-  @ParameterizedTest(name = "\"{0}\" is no name with a registry")
+  @ParameterizedTest(name = "\"{0}\" is not a fully qualified image reference")
   @ValueSource(
       strings = {
         "",

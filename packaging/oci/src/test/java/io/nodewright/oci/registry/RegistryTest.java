@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Where images go.
+/// Parsing registry addresses.
 class RegistryTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
@@ -25,14 +25,14 @@ class RegistryTest {
     assertEquals(uri, registry.uri("x").toString());
   }
 
-  @ParameterizedTest(name = "\"{0}\" is no registry")
+  @ParameterizedTest(name = "\"{0}\" is not a valid registry")
   @ValueSource(strings = {"", "team", "team/agent", "https://registry.example.com"})
   void refused(String text) {
     assertThrows(IllegalArgumentException.class, () -> Registry.parse(text, false));
   }
 
   @Test
-  @DisplayName("without TLS only where that is asked for")
+  @DisplayName("a remote registry uses plain HTTP only on request")
   void plain() {
     assertEquals(
         "http://10.0.0.1:5000/v2/x", Registry.parse("10.0.0.1:5000", true).uri("x").toString());

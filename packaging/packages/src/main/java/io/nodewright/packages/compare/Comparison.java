@@ -16,15 +16,10 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Two versions of a package side by side.
-///
-/// @param older the one
-/// @param newer the other
+/// Compares two versions of a package.
 public record Comparison(PackageFolder older, PackageFolder newer) {
 
-  /// What is otherwise: name, version, config keys, steps by mode, files.
-  ///
-  /// @throws IOException when a file cannot be read
+  /// The differences in name, version, config keys, steps and files.
   public List<Difference> differences() throws IOException {
     List<Difference> all = new ArrayList<>();
     PackageConfig before = older.config();
@@ -58,7 +53,7 @@ public record Comparison(PackageFolder older, PackageFolder newer) {
     }
   }
 
-  /// Steps are the same when their path and arguments are.
+  /// Steps are matched by path and arguments.
   private static void steps(List<Difference> all, Mode mode, List<Step> before, List<Step> after) {
     List<String> earlier = before.stream().map(step -> shown(mode, step)).toList();
     List<String> later = after.stream().map(step -> shown(mode, step)).toList();

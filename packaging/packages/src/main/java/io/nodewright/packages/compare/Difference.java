@@ -1,14 +1,14 @@
 package io.nodewright.packages.compare;
 
-/// One thing that is otherwise.
+/// One difference between two versions of a package.
 ///
-/// @param sign `+` came, `-` went, `~` changed
-/// @param subject what it is of: `version`, `name`, `key`, `step` or `file`
-/// @param what which one
+/// @param sign `+` added, `-` removed, `~` changed
+/// @param subject `version`, `name`, `key`, `step` or `file`
+/// @param what identifies the item, such as a file's path
 /// @param detail how it changed; may be empty
 public record Difference(String sign, String subject, String what, String detail) {
 
-  /// For people.
+  /// The difference as one line of output.
   public String line() {
     return (sign + " " + subject + " " + what + (detail.isEmpty() ? "" : ": " + detail));
   }

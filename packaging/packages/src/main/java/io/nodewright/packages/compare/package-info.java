@@ -1,4 +1,4 @@
-/// What is otherwise in another version of a package: steps and their order, files, config keys.
+/// Compares two versions of a package: their steps, step order, files and config keys.
 @NullMarked
 package io.nodewright.packages.compare;
 

@@ -10,31 +10,31 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// What a package's image stands on. The operator's copy container runs `/bin/sh`, `mkdir` and `cp`
-/// in it.
+/// The base of a package image. It must contain `/bin/sh`, `mkdir` and `cp`, which the operator's
+/// copy container runs.
 public sealed interface BaseImage {
 
-  /// The word for a base of this computer's own programs.
+  /// The `--base` value that builds a base image from this machine's binaries.
   String THIS_COMPUTER = "this-computer";
 
-  /// An image that is there.
+  /// A local OCI layout or archive.
   record Image(Path path) implements BaseImage {}
 
-  /// An image that a registry has.
+  /// An image in a registry.
   record Stored(RegistryImage image, Pull pull) implements BaseImage {}
 
-  /// `sh`, `mkdir`, `cp` and their libraries, as this computer has them.
+  /// This machine's `sh`, `mkdir` and `cp`, with their shared libraries.
   record ThisComputer() implements BaseImage {}
 
-  /// How images are fetched.
+  /// Creates registry clients.
   @FunctionalInterface
   interface Registries {
-    /// What fetches `image`, with the user's credentials.
+    /// A client that pulls `image` with the user's credentials.
     Pull pull(RegistryImage image) throws IOException;
   }
 
-  /// Reads `this-computer`, a path, or the name of an image with its registry. What is there is a
-  /// path, whatever it looks like.
+  /// Parses `this-computer`, a path or a fully qualified image reference. An existing path takes
+  /// precedence over an image reference.
   static BaseImage parse(String text, Registries registries) throws IOException {
     if (text.equals(THIS_COMPUTER)) {
       return new ThisComputer();
@@ -65,7 +65,7 @@ public sealed interface BaseImage {
     return new BaseLayers(shown(), layout, architecture);
   }
 
-  /// As an error names it.
+  /// The name to use in error messages.
   default String shown() {
     return switch (this) {
       case Image(var path) -> path.toString();

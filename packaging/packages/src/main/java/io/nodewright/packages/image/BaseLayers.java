@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Set;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
-/// A base image on disk, for one architecture. It may contain a parent package.
+/// A base image on disk, for one architecture. It may contain a parent package, whose files the new
+/// package inherits.
 ///
 /// @param name the image as the user named it
 public record BaseLayers(String name, ImageLayout layout, String architecture) {
@@ -44,12 +45,12 @@ public record BaseLayers(String name, ImageLayout layout, String architecture) {
     return merged;
   }
 
-  /// Rejects a base that lacks the programs with which a node copies the package out of it.
+  /// Rejects a base image without `sh`, `mkdir` and `cp`, which nodes need to copy the package.
   void requireShell() throws IOException {
     Set<String> paths = new HashSet<>();
     for (Path layer : layout.layerFiles(architecture)) {
       if (!TarReader.eachInLayer(layer, (entry, _) -> paths.add(entry.path()))) {
-        return; // the programs may be in the unreadable layer
+        return; // a zstd layer cannot be inspected
       }
     }
     for (String program : List.of("sh", "mkdir", "cp")) {

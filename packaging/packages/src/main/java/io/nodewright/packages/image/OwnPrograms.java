@@ -16,12 +16,13 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A base of three programs of this computer and the libraries that they load.
+/// Builds a minimal base image from this machine's `sh`, `mkdir` and `cp` and their libraries.
 final class OwnPrograms {
 
   private static final List<String> PROGRAMS = List.of("sh", "mkdir", "cp");
 
-  /// `libc.so.6 => /lib/x86_64-linux-gnu/libc.so.6 (0x…)`, and the loader without an arrow.
+  /// Matches `ldd` lines such as `libc.so.6 => /lib/x86_64-linux-gnu/libc.so.6 (0x…)`, and the
+  /// loader's line, which has no arrow.
   private static final Pattern LIBRARY = Pattern.compile("(?:=> |^\\s*)(/\\S+) \\(0x");
 
   private OwnPrograms() {}
@@ -54,7 +55,7 @@ final class OwnPrograms {
     }
   }
 
-  /// The folders above a file, with the same rights whatever the umask is.
+  /// Creates the file's parent directories with mode 0755, regardless of the umask.
   private static void folders(Path file) throws IOException {
     Path parent = file.getParent();
     if (parent != null && !Files.exists(parent)) {
@@ -64,7 +65,7 @@ final class OwnPrograms {
     }
   }
 
-  /// What the dynamic loader would load; nothing for a program that needs nothing.
+  /// The program's shared libraries according to `ldd`; empty for a static binary.
   private static SortedSet<String> libraries(Path program) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder("ldd", program.toString()).redirectErrorStream(true);

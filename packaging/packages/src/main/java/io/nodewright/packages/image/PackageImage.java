@@ -17,26 +17,24 @@ import java.util.TreeMap;
 
 /// Builds the image of a package.
 ///
-/// @param source the package
-/// @param base what it stands on
-/// @param name name and tag of the image
+/// @param name the image's name and tag
 public record PackageImage(PackageFolder source, BaseLayers base, String name) {
 
-  /// The name that an image has when none is given: name and version of the package.
+  /// The default image name: the package's name, tagged with its version.
   public static String nameOf(PackageFolder source) {
     return source.config().name().toLowerCase(Locale.ROOT) + ":" + tagOf(source);
   }
 
-  /// The tag that goes with the version of the package: tags have no `+`.
+  /// The package version as a tag, with `+` replaced because tags cannot contain it.
   public static String tagOf(PackageFolder source) {
     return source.version().replace('+', '-');
   }
 
-  /// Builds it as a layout.
+  /// Builds the image as an OCI layout.
   ///
-  /// @param target a folder that is not there yet, or empty
-  /// @param work an empty folder for what is made on the way
-  /// @throws IOException when the base will not do, or something is in the way
+  /// @param target a directory that is missing or empty
+  /// @param work an empty scratch directory
+  /// @throws IOException if the base image is unsuitable or the target is not empty
   public ImageLayout layout(Path target, Path work) throws IOException {
     if (Files.exists(target, LinkOption.NOFOLLOW_LINKS) && !empty(target)) {
       throw new IOException(target + ": already exists; remove it or choose another path");
@@ -48,7 +46,7 @@ public record PackageImage(PackageFolder source, BaseLayers base, String name) {
     return base.layout().extended(target, name, base.architecture(), labels(), layer);
   }
 
-  /// Builds it as one file.
+  /// Builds the image as a tar archive.
   public ImageLayout archive(Path target, Path work) throws IOException {
     ImageLayout layout = layout(work.resolve("layout"), work);
     ImageArchive.write(layout, target);

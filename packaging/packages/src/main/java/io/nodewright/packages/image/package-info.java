@@ -1,5 +1,5 @@
-/// A package as an image: a layer with `/skyhook-package` on a base that has a shell, equal bytes
-/// from equal files, whoever builds it, wherever and whenever.
+/// Builds a package's image: one reproducible layer with `/skyhook-package`, on top of a base image
+/// that has a shell.
 @NullMarked
 package io.nodewright.packages.image;
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/// Checks that pass whatever the host looks like. Told from the script's lines alone, so a warning:
-/// what a program or another script decides is not known here.
+/// Finds check scripts that can never fail. This is a heuristic over the script's text, so it only
+/// produces warnings.
 final class CheckIssues {
 
   private static final Pattern ENDS_ON_ERROR =
@@ -21,7 +21,7 @@ final class CheckIssues {
           "#.*|set\\s[^|;&]*|echo\\b[^|;&?]*|printf\\b[^|;&]*|:|true|exit\\s+0|return\\s+0"
               + "|[A-Za-z_][A-Za-z0-9_]*=[^$`\\s;&|]*");
 
-  /// A line that may end the script with something else than 0.
+  /// Matches a line that may make the script exit with a non-zero code.
   private static final Pattern MAY_FAIL =
       Pattern.compile(
           "\\bexit\\s+[^0\\s;]|\\bexec\\s|^\\s*(source|[.])\\s|\\bdie\\b|\\bfail\\b"
@@ -37,7 +37,7 @@ final class CheckIssues {
         (mode.checks() ? checks : works).add(PackageFiles.ofStep(step.path()));
       }
     }
-    checks.removeAll(works); // a script under several arguments
+    checks.removeAll(works); // a script that is also a regular step
     List<Issue> issues = new ArrayList<>();
     for (String check : checks) {
       String text = files.text(check);
@@ -71,7 +71,7 @@ final class CheckIssues {
     return List.of();
   }
 
-  /// Whether each line that could fail is followed by `|| true`.
+  /// Whether every line that could fail ends in `|| true`.
   private static boolean allExcused(List<String> lines) {
     return lines.stream()
         .allMatch(line -> HARMLESS.matcher(line).matches() || line.matches(".*\\|\\|\\s*(true|:)"));

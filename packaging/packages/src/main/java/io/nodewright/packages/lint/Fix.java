@@ -7,12 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/// What to do about what the agent finds.
+/// Suggests a fix for each of the agent's validation findings.
 final class Fix {
 
   static final String REMOVE_MARK = "save the file as UTF-8 without a byte order mark";
 
-  /// What a required field may look like.
+  /// An example value for each required field.
   private static final Map<String, String> EXAMPLES =
       Map.ofEntries(
           Map.entry("schema_version", "\"v1\""),
@@ -58,7 +58,6 @@ final class Fix {
 
   private Fix() {}
 
-  /// The fix of that finding.
   static String of(Finding finding) {
     String subject = finding.subject();
     return switch (finding.code()) {
@@ -104,7 +103,7 @@ final class Fix {
     return "sed -i 's/\\r$//' " + Shell.quote(file);
   }
 
-  /// Says which of the words is meant, if one is close.
+  /// Returns a "did you mean" hint if one of the candidates is close; otherwise an empty string.
   private static String likely(String word, List<String> words) {
     String plain = plain(word);
     return words.stream()
@@ -118,7 +117,7 @@ final class Fix {
     return word.toLowerCase(java.util.Locale.ROOT).replaceAll("[-_]", "");
   }
 
-  /// How many letters have to be put in, taken out or changed.
+  /// The Levenshtein distance.
   private static int distance(String one, String other) {
     int[] row = new int[other.length() + 1];
     for (int j = 0; j < row.length; j++) {

@@ -12,10 +12,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What lies in a package that should not, what is not there and should be.
+/// Finds structural problems: no uninstall steps, unused config keys and reserved file names.
 final class LayoutIssues {
 
-  /// A script that lists the directory, or passes it on, reads keys without naming them.
+  /// A script that lists the `configmaps` directory or passes it on may read any key without naming
+  /// it.
   private static final Pattern ALL_KEYS = Pattern.compile("configmaps[/\"']*([*\\s;)]|$)");
 
   private LayoutIssues() {}

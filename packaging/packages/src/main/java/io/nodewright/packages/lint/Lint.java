@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Looks a package over as it lies in a folder.
+/// Checks a package directory for errors and likely mistakes.
 public final class Lint {
 
   private Lint() {}
 
-  /// Everything that is wrong, errors first, then in the order of the files.
+  /// Returns all issues, errors first.
   ///
-  /// @param path the package's folder, or its config.json
-  /// @throws IOException when a file of it cannot be read
+  /// @param path the package directory or its config.json
+  /// @throws IOException if a file cannot be read
   public static List<Issue> of(Path path) throws IOException {
     Path folder = PackageFolder.directoryOf(path);
     List<Issue> issues = new ArrayList<>(ManifestIssues.of(PackageValidation.of(path)));
@@ -38,12 +38,12 @@ public final class Lint {
       issues.addAll(LinkIssues.of(folder, reported));
       if (issues.stream().noneMatch(ManifestIssues::refuses)) {
         switch (ConfigReader.examine(Files.readAllBytes(config), _ -> true)) {
-          case Examined.Refused _ -> {} // told already
+          case Examined.Refused _ -> {} // already reported
           case Examined.Fit fit -> issues.addAll(beyondTheRules(fit.config(), files));
         }
       }
     }
-    issues.sort(Comparator.comparing(Issue::level)); // stable
+    issues.sort(Comparator.comparing(Issue::level)); // a stable sort
     return List.copyOf(issues);
   }
 

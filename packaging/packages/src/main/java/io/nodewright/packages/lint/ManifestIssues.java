@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What the agent's own rules say of a package, with the file it is in and the fix.
+/// Converts the agent's validation findings to lint issues, adding a location and a suggested fix.
 final class ManifestIssues {
 
   private static final String CONFIG = "config.json";
@@ -34,8 +34,8 @@ final class ManifestIssues {
         : issues;
   }
 
-  /// Whether config.json itself is refused. What follows from what it says is not told then, since
-  /// it says something else than was meant.
+  /// Whether the issue makes config.json invalid. Checks that depend on its content are then
+  /// skipped, because they would be misleading.
   static boolean refuses(Issue issue) {
     return issue.level() == Issue.Level.ERROR && issue.file().equals(CONFIG);
   }

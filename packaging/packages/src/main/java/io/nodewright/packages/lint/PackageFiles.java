@@ -10,10 +10,9 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The files of a package's folder.
+/// Read access to a package's files for the lint checks.
 ///
-/// @param folder the package's
-/// @param paths of its regular files, relative, with `/`
+/// @param paths the regular files, relative to `folder`
 record PackageFiles(Path folder, SortedSet<String> paths) {
 
   private static final long MOST_READ = 1 << 20;
@@ -28,12 +27,12 @@ record PackageFiles(Path folder, SortedSet<String> paths) {
     return new PackageFiles(folder, paths);
   }
 
-  /// The path in the package of a step, however config.json spells it.
+  /// A step's normalized path relative to the package directory.
   static String ofStep(String path) {
     return Path.of("skyhook_dir", path).normalize().toString();
   }
 
-  /// The paths below a folder of the package.
+  /// The files below a subdirectory of the package.
   List<String> below(String name) {
     return paths.stream().filter(path -> path.startsWith(name + "/")).toList();
   }
@@ -42,8 +41,7 @@ record PackageFiles(Path folder, SortedSet<String> paths) {
     return folder.resolve(name);
   }
 
-  /// A file's text, byte for character; empty for one that is too long to be read, for a link out
-  /// of the package, and for what is not there.
+  /// The file's content as ISO 8859-1; empty if it is missing, a symlink or larger than 1 MiB.
   String text(String name) throws IOException {
     if (!paths.contains(name) || Files.size(path(name)) > MOST_READ) {
       return "";
@@ -51,7 +49,7 @@ record PackageFiles(Path folder, SortedSet<String> paths) {
     return Files.readString(path(name), StandardCharsets.ISO_8859_1);
   }
 
-  /// Whether it is text rather than a program or a picture.
+  /// Whether the file is text, judged by the absence of NUL bytes.
   boolean isText(String name) throws IOException {
     return text(name).indexOf('\0') < 0;
   }

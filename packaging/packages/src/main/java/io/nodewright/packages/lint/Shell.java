@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The shells whose scripts are looked at.
+/// The shells whose scripts are syntax-checked.
 enum Shell {
   BASH("bash"),
   SH("sh");
@@ -28,11 +28,11 @@ enum Shell {
     return program;
   }
 
-  /// A place where a script does not parse.
+  /// A syntax error that the shell reported.
   record Fault(String line, String text) {}
 
-  /// The shell of a script, if it is one: by its first line, or by its name when it is there to be
-  /// sourced.
+  /// Detects a script's shell from its shebang. A `.sh` or `.bash` file without one is assumed to
+  /// be sourced by bash.
   static Optional<Shell> of(String name, String text) {
     String first = text.lines().findFirst().orElse("");
     Matcher matcher = FIRST_LINE.matcher(first.stripTrailing());
@@ -43,9 +43,9 @@ enum Shell {
     return sourced ? Optional.of(BASH) : Optional.empty();
   }
 
-  /// The first place where the script does not parse; empty when it does.
+  /// The script's first syntax error; empty if it parses.
   ///
-  /// @throws IOException when this computer has no such shell
+  /// @throws IOException if the shell is not installed
   Optional<Fault> parse(String script) throws IOException {
     Path file = Files.createTempFile("nodewright-lint", ".sh");
     try {
@@ -61,7 +61,7 @@ enum Shell {
         this == BASH ? List.of(program, "-O", "extglob", "-n") : List.of(program, "-n");
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectInput(script.toFile()).redirectErrorStream(true);
-    builder.environment().put("LC_ALL", "C"); // its words are read
+    builder.environment().put("LC_ALL", "C"); // the output is parsed
     builder.environment().keySet().removeAll(List.of("BASH_ENV", "ENV"));
     Process process = builder.start();
     process.getOutputStream().close();

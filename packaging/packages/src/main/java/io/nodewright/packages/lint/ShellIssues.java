@@ -65,7 +65,8 @@ final class ShellIssues {
     }
   }
 
-  /// A shell never reads past an unconditional exit, where self-extracting installers keep data.
+  /// Cuts the script after an unconditional `exit` or `exec`. The shell never reads further, and
+  /// self-extracting installers keep their data there.
   private static String withoutPayload(String text, Shell shell) throws IOException {
     for (MatchResult exit : LAST_COMMAND.matcher(text).results().limit(MAX_EXITS).toList()) {
       String script = text.substring(0, exit.end());

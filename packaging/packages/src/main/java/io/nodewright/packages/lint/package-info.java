@@ -1,6 +1,6 @@
-/// What is wrong with a package, told to its author with the fix: the rules that the agent
-/// enforces, and beyond them what a package can have without being refused: files that nothing
-/// uses, checks that cannot fail, shell that does not parse, no way back.
+/// Lints a package and suggests fixes. Reports violations of the agent's own rules, and also
+/// problems that the agent would accept: unused files, checks that cannot fail, shell syntax errors
+/// and a missing uninstall.
 @NullMarked
 package io.nodewright.packages.lint;
 

@@ -16,22 +16,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// A new package.
+/// Generates a new package from templates.
 ///
-/// @param name its name; also part of paths on the host
-/// @param version its version, as in `1.0.0`
-/// @param stages what it has steps for
-/// @param interrupt what the README proposes for the resource
+/// @param name the package name, which also appears in host paths
+/// @param version such as `1.0.0`
+/// @param stages the stages to generate steps for
+/// @param interrupt the interrupt in the README's example NodeWright
 public record Skeleton(
     String name, String version, Set<SkeletonStage> stages, SkeletonInterrupt interrupt) {
 
-  /// What a name may look like: it becomes the key of a package in a resource, a file name and part
-  /// of an image's name.
+  /// The name is restricted because it becomes a package key, a file name and part of an image
+  /// name.
   private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9_-]{0,41}[a-z0-9])?");
 
   private static final Pattern VERSION = Pattern.compile("[0-9]+[.][0-9]+[.][0-9]+([-+].+)?");
 
-  /// @throws IllegalArgumentException when the name or the version will not do
+  /// Validates the arguments.
+  ///
+  /// @throws IllegalArgumentException if the name or version is invalid, or there are no stages
   public Skeleton {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
@@ -50,9 +52,9 @@ public record Skeleton(
     stages = EnumSet.copyOf(stages);
   }
 
-  /// The stages of words as a user gives them.
+  /// Parses stage names from the command line.
   ///
-  /// @throws IllegalArgumentException naming the first that is none
+  /// @throws IllegalArgumentException naming the first invalid one
   public static Set<SkeletonStage> stages(Collection<String> words) {
     Set<SkeletonStage> stages = EnumSet.noneOf(SkeletonStage.class);
     for (String word : words) {
@@ -67,9 +69,9 @@ public record Skeleton(
     return stages;
   }
 
-  /// The files of the package: paths relative to its folder, and contents.
+  /// The content of each generated file, by relative path.
   ///
-  /// @param folder how the README calls the folder
+  /// @param folder the package directory, as the README's commands should refer to it
   public SortedMap<String, String> files(String folder) {
     SortedMap<String, String> files = new TreeMap<>();
     files.put("config.json", configJson());
@@ -87,11 +89,10 @@ public record Skeleton(
     return files;
   }
 
-  /// Writes the files.
+  /// Writes the package.
   ///
-  /// @param folder is made; when it is there it must be empty
-  /// @return the paths, relative to the folder
-  /// @throws IOException when something is in the way, or nothing can be written
+  /// @param folder must be missing or empty
+  /// @return the written paths, relative to `folder`
   public List<Path> write(Path folder) throws IOException {
     if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS) && !empty(folder)) {
       throw new IOException(folder + ": already exists; choose another path with --directory");

@@ -2,29 +2,26 @@ package io.nodewright.packages.skeleton;
 
 import java.util.List;
 
-/// The interrupt that a new package asks for; it is the resource that declares it, so it shows up
-/// in what the README tells of the resource.
+/// The interrupt that a package needs. Interrupts are declared in the NodeWright, not in the
+/// package, so a generated package only mentions it in its README.
 public sealed interface SkeletonInterrupt {
 
-  /// None.
   record None() implements SkeletonInterrupt {}
 
-  /// A reboot.
   record Reboot() implements SkeletonInterrupt {}
 
-  /// A restart of all services.
   record AllServices() implements SkeletonInterrupt {}
 
-  /// A restart of these services.
+  /// Restarts the named services.
   record Services(List<String> names) implements SkeletonInterrupt {
     public Services {
       names = List.copyOf(names);
     }
   }
 
-  /// Reads `none`, `reboot`, `restartAllServices` or `service:NAME[,NAME…]`.
+  /// Parses `none`, `reboot`, `restartAllServices` or `service:NAME[,NAME…]`.
   ///
-  /// @throws IllegalArgumentException for anything else; the text says what is expected
+  /// @throws IllegalArgumentException for any other value
   static SkeletonInterrupt parse(String text) {
     return switch (text) {
       case "none", "" -> new None();
@@ -43,7 +40,7 @@ public sealed interface SkeletonInterrupt {
     };
   }
 
-  /// The lines of a package in a resource, four blanks in; empty for none.
+  /// The indented `interrupt:` line for a package in a NodeWright; empty for no interrupt.
   default String yaml() {
     return switch (this) {
       case None() -> "";
@@ -54,7 +51,7 @@ public sealed interface SkeletonInterrupt {
     };
   }
 
-  /// The same as the agent gets it from the operator; empty for none.
+  /// The JSON payload that the operator would pass to the agent; empty for no interrupt.
   default String wire() {
     return switch (this) {
       case None() -> "";

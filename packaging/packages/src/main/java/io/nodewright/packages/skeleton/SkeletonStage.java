@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A stage that an author can have steps for; each comes with its check.
+/// A stage for which a step and its check can be generated.
 public enum SkeletonStage {
   APPLY("apply"),
   CONFIG("config"),
@@ -18,22 +18,22 @@ public enum SkeletonStage {
     this.word = word;
   }
 
-  /// The word of config.json.
+  /// The stage's name in config.json.
   public String word() {
     return word;
   }
 
-  /// The stage of that word, if it is one.
+  /// Looks up a stage by name.
   public static Optional<SkeletonStage> of(String word) {
     return Arrays.stream(values()).filter(each -> each.word.equals(word)).findFirst();
   }
 
-  /// All words, for messages.
+  /// All stage names, comma-separated, for messages.
   public static String words() {
     return Arrays.stream(values()).map(SkeletonStage::word).collect(Collectors.joining(", "));
   }
 
-  /// The script of the stage, without its ending.
+  /// The base name of the stage's script.
   String script() {
     return word.replace('-', '_');
   }

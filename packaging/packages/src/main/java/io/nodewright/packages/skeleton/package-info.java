@@ -1,5 +1,5 @@
-/// A package to start from: it validates clean, runs, and takes back all that it did. Decides which
-/// files a new package has, for the stages that its author wants.
+/// Generates a starter package for the stages that the author chooses. The result passes lint,
+/// runs, and reverts its changes on uninstall.
 @NullMarked
 package io.nodewright.packages.skeleton;
 

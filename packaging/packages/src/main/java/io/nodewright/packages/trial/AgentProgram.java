@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// The agent of this program's class path, as a program of its own.
+/// Builds the command that runs the agent from this JVM's class path as a separate process.
 final class AgentProgram {
 
   static final String MAIN = "io.nodewright.agent.AgentMain";
@@ -22,15 +22,15 @@ final class AgentProgram {
 
   private AgentProgram() {}
 
-  /// Installs the entry point of the agent image in the root of the trial's container.
+  /// Installs the agent image's launcher script in the simulated container's root.
   static void installLauncher(Path container) throws IOException {
     try (InputStream in = AgentProgram.class.getResourceAsStream("/" + LAUNCHER)) {
       Files.copy(Objects.requireNonNull(in, LAUNCHER), container.resolve(LAUNCHER));
     }
   }
 
-  /// What has to be shown in the container, as pairs: a jar or folder of this computer, and its
-  /// name below `/opt/agent`.
+  /// The agent's class path entries to bind-mount into the container, as a flat list of pairs: a
+  /// path on this machine, then its name below `/opt/agent`.
   static List<String> shown() {
     List<String> pairs = new ArrayList<>();
     for (Path source : sources()) {
@@ -40,7 +40,7 @@ final class AgentProgram {
     return pairs;
   }
 
-  /// The words that start it in the container.
+  /// The command that starts the agent inside the container.
   static List<String> command() {
     List<String> pairs = shown();
     List<String> names = new ArrayList<>();

@@ -12,11 +12,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a root folder needs beside `/usr` before programs run in it.
+/// Creates the files besides `/usr` that programs need in a disposable root file system.
 final class HostSeed {
 
-  /// What programs of `/usr` look for: their libraries, who is who, and what the links of the
-  /// package manager lead through. Nothing secret.
+  /// Entries copied from this machine's `/etc`: linker configuration, users, alternatives and the
+  /// like. None of them is secret.
   private static final List<String> COPIED =
       List.of(
           "alternatives",
@@ -54,7 +54,7 @@ final class HostSeed {
 
   private HostSeed() {}
 
-  /// Copies the files of `seed` to the host of the trial in `work`, before that host starts.
+  /// Copies the files of `seed` onto the disposable host in `work`, before that host starts.
   static void overlay(Path seed, Path work) throws IOException {
     Path source = seed.toRealPath();
     if (!Files.isDirectory(source)) {
@@ -80,7 +80,7 @@ final class HostSeed {
     return (MERGED.contains(path.getName(0).toString()) ? "usr/upper/" : "host/") + path;
   }
 
-  /// Fills `root`.
+  /// Creates the standard directories, the symlinks into `/usr` and a minimal `/etc`.
   static void plant(Path root) throws IOException {
     for (String folder :
         List.of(
@@ -122,14 +122,14 @@ final class HostSeed {
     for (String name : ETC_DIRECTORIES) {
       new ConfinedTree(etc).directory(name, 0755);
     }
-    // Makes restartAllServices use the stand-in for `service` on every distribution.
+    // Makes restartAllServices use the `service` stub on every distribution.
     Files.writeString(etc.resolve("init.d/procps"), "");
     Files.writeString(etc.resolve("hostname"), "trial\n");
     Files.writeString(etc.resolve("hosts"), "127.0.0.1 localhost\n127.0.1.1 trial\n");
     Files.writeString(etc.resolve("fstab"), "");
   }
 
-  /// Puts stand-ins for what acts on a real host into `folder`.
+  /// Installs stubs for `systemctl`, `service` and `reboot` into `folder`.
   static void standIns(Path folder) throws IOException {
     Files.createDirectories(folder);
     for (String name : List.of("systemctl", "service", "reboot")) {
@@ -150,7 +150,7 @@ final class HostSeed {
     }
     try (Stream<Path> all = Files.walk(from)) {
       for (Path each : (Iterable<Path>) all::iterator) {
-        // The links of manual pages are many and lead nowhere here.
+        // Skip the many man page symlinks, which would dangle here.
         if (!each.toString().endsWith(".gz")) {
           Path copy = to.resolve(from.relativize(each).toString());
           Files.copy(each, copy.normalize(), LinkOption.NOFOLLOW_LINKS);

@@ -15,8 +15,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What is on a trial's host at one moment, by path. Of `/usr`, which is this computer's below what
-/// the host changed, it has what is otherwise than there.
+/// A snapshot of the disposable host's files, by path. Its `/usr` is an overlay on this machine's,
+/// so only the differences are recorded there.
 final class HostTree {
 
   private static final Path USR = Path.of("/usr");
@@ -27,11 +27,10 @@ final class HostTree {
     this.entries = Collections.unmodifiableSortedMap(entries);
   }
 
-  /// One part of a host.
+  /// A directory on this machine that backs part of the host's file system.
   ///
-  /// @param folder where it lies
-  /// @param path where the host has it
-  /// @param leftOut paths of the host that do not count, with all below them
+  /// @param path where it is mounted on the host
+  /// @param leftOut host paths to ignore, with everything below them
   private record Part(Path folder, String path, List<String> leftOut) {
 
     boolean overlay() {
@@ -58,7 +57,7 @@ final class HostTree {
             @Override
             public FileVisitResult visitFileFailed(Path at, IOException problem)
                 throws IOException {
-              take(at); // a folder that even its owner may not open
+              take(at); // an unreadable directory
               return FileVisitResult.CONTINUE;
             }
 
@@ -81,10 +80,10 @@ final class HostTree {
     }
   }
 
-  /// Reads it.
+  /// Takes a snapshot.
   ///
-  /// @param work the trial's folder
-  /// @param leftOut paths of the host that do not count
+  /// @param work the trial run's working directory
+  /// @param leftOut host paths to ignore
   static HostTree of(Path work, List<String> leftOut) throws IOException {
     SortedMap<String, TreeEntry> entries = new TreeMap<>();
     List<String> without = new ArrayList<>(List.of("/usr", "/proc", "/sys", "/dev"));
@@ -95,7 +94,7 @@ final class HostTree {
     return new HostTree(entries);
   }
 
-  /// What is otherwise in `later`, by path.
+  /// The changes from this snapshot to `later`, sorted by path.
   List<TreeChange> changesTo(HostTree later) throws IOException {
     SortedSet<String> paths = new TreeSet<>(entries.keySet());
     paths.addAll(later.entries.keySet());
@@ -115,7 +114,7 @@ final class HostTree {
     return own == null ? computers(path).orElse(TreeEntry.NOTHING) : own;
   }
 
-  /// What this computer has in its `/usr`, which the host shows where it has nothing of its own.
+  /// The entry in this machine's `/usr`, which is the lower layer of the host's overlay.
   private static Optional<TreeEntry> computers(String path) throws IOException {
     Path there = Path.of(path);
     return there.startsWith(USR) && !there.equals(USR)

@@ -12,19 +12,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A package in its directory on the host, as the copy container leaves it.
+/// A package on the disposable host, laid out as the operator's copy container would leave it.
 ///
-/// @param host where the host's root lies
-/// @param source the package
+/// @param host the host's root directory
 record InstalledPackage(Path host, PackageFolder source) {
 
-  /// What the agent keeps there.
+  /// The root of the agent's state on the host.
   static final String STATE = "/var/lib/skyhook";
 
   static final String LOGS = "/var/log/skyhook";
   private static final String NODEWRIGHT = "trial";
 
-  /// Its directory, as the host has it.
+  /// The host path of the package directory.
   String copy() {
     return "%s/%s/%s-%s-trial-1".formatted(STATE, NODEWRIGHT, key(), version());
   }
@@ -37,7 +36,8 @@ record InstalledPackage(Path host, PackageFolder source) {
     return source.config().version();
   }
 
-  /// Copies it, with what the operator puts beside it.
+  /// Copies the package, and adds the node metadata and ConfigMap files that the operator would
+  /// mount.
   void install(Map<String, String> config, Map<String, String> labels) throws IOException {
     source.contents().copyTo(new ConfinedTree(host), copy().substring(1));
     write("node-metadata/labels.json", json(labels));
@@ -49,7 +49,7 @@ record InstalledPackage(Path host, PackageFolder source) {
     configure(config);
   }
 
-  /// Writes keys of the configMap.
+  /// Writes the ConfigMap entries as files.
   void configure(Map<String, String> config) throws IOException {
     new ConfinedTree(host).directory(copy().substring(1) + "/configmaps", 0755);
     for (var key : config.entrySet()) {
@@ -57,7 +57,7 @@ record InstalledPackage(Path host, PackageFolder source) {
     }
   }
 
-  /// Expected keys that there is nothing for.
+  /// The expected config keys that neither `config` nor the package itself provides.
   List<String> missing(Map<String, String> config) {
     List<String> missing = new ArrayList<>();
     for (String key : source.config().expectedConfigFiles()) {
@@ -69,12 +69,12 @@ record InstalledPackage(Path host, PackageFolder source) {
     return missing;
   }
 
-  /// Whether the agent itself lays that path over the host, as `root_dir` has it.
+  /// Whether the package's `root_dir` contains this file, so that the agent copies it to the host.
   boolean laid(String path) {
     return Files.isRegularFile(source.folder().resolve("root_dir").resolve(path.substring(1)));
   }
 
-  /// What the operator sets for the agent.
+  /// The package's variables plus those that the operator sets for the agent.
   Map<String, String> environment(Map<String, String> ofPackage, String generation) {
     Map<String, String> all = new TreeMap<>(ofPackage);
     all.putIfAbsent("LANG", "C.UTF-8"); // as in the agent image

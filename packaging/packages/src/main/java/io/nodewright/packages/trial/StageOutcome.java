@@ -2,24 +2,21 @@ package io.nodewright.packages.trial;
 
 import java.util.List;
 
-/// What came of one stage of a trial.
+/// The result of one stage of a trial run.
 ///
-/// @param stage its name, such as `config change`
-/// @param verdict whether it is as it should be
-/// @param changes what it changed on the host
-/// @param calls what it told the stand-ins for what acts on a real host, such as `systemctl
-///   daemon-reload`
-/// @param told why it failed or was left out, and what the steps wrote; empty when it did not
+/// @param stage its display name, such as `config change`
+/// @param changes the changes to the host's files
+/// @param calls the invocations of stubbed programs, such as `systemctl daemon-reload`
+/// @param told why the stage failed or was skipped, with any step output; empty if it passed
 public record StageOutcome(
     String stage, Verdict verdict, List<TreeChange> changes, List<String> calls, String told) {
 
-  /// How it went.
   public enum Verdict {
     PASSED,
     FAILED,
-    /// It was to change nothing, or to leave nothing, and did.
+    /// The stage succeeded, but a rerun changed files or an uninstall did not restore the host.
     NOT_CLEAN,
-    /// It was not tried.
+    /// The stage was skipped.
     LEFT_OUT
   }
 
@@ -28,12 +25,12 @@ public record StageOutcome(
     calls = List.copyOf(calls);
   }
 
-  /// Whether the trial goes on after it.
+  /// Whether the remaining stages should run.
   boolean goesOn() {
     return verdict != Verdict.FAILED;
   }
 
-  /// Whether the package is as it should be.
+  /// Whether the stage passed or was skipped.
   public boolean good() {
     return verdict == Verdict.PASSED || verdict == Verdict.LEFT_OUT;
   }

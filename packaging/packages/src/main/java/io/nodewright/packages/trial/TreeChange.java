@@ -3,16 +3,14 @@ package io.nodewright.packages.trial;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What became of one path of the host.
+/// A change to one path on the disposable host.
 ///
-/// @param kind whether it came, changed or went
-/// @param path as the host has it
-/// @param detail what there is to say, may be empty
+/// @param path a host path
+/// @param detail a description such as `content changed`; may be empty
 public record TreeChange(Kind kind, String path, String detail) {
 
   private static final String ANEW = "rewritten with the same content";
 
-  /// How it changed.
   public enum Kind {
     ADDED("+"),
     CHANGED("~"),
@@ -24,13 +22,13 @@ public record TreeChange(Kind kind, String path, String detail) {
       this.sign = sign;
     }
 
-    /// One character.
+    /// The character that marks this kind in the output.
     public String sign() {
       return sign;
     }
   }
 
-  /// For people: sign, path, detail.
+  /// The change as one line of output.
   public String line() {
     return (kind.sign + " " + path + (detail.isEmpty() ? "" : "  " + detail)).stripTrailing();
   }
@@ -45,7 +43,7 @@ public record TreeChange(Kind kind, String path, String detail) {
     return new TreeChange(Kind.CHANGED, shown(path, after), difference(before, after));
   }
 
-  /// Whether a file was written that was so before.
+  /// Whether the file was rewritten with identical content.
   boolean writtenAnew() {
     return kind == Kind.CHANGED && detail.equals(ANEW);
   }

@@ -16,34 +16,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// One file, folder or link of a host.
+/// The state of one file, directory or symlink in a [HostTree].
 ///
-/// @param kind what it is
-/// @param mode its rights, as in `0755`
-/// @param owner user and group
-/// @param content SHA-256 of a file, target of a link, else empty
-/// @param size in bytes, of a file
-/// @param written when a file was written last, in nanoseconds; 0 for what is no file, since a
-///   folder's time tells of its entries
+/// @param mode octal permissions, such as `0755`
+/// @param owner as `uid:gid`
+/// @param content a file's SHA-256 or a symlink's target; otherwise empty
+/// @param size a file's size in bytes
+/// @param written a file's modification time in nanoseconds; 0 for other kinds, since a directory's
+///   time only reflects changes to its entries
 record TreeEntry(Kind kind, String mode, String owner, String content, long size, long written) {
 
   enum Kind {
     FILE,
     FOLDER,
-    /// A folder that does not show what was below it before.
+    /// An opaque overlayfs directory: it was deleted and recreated, and hides the lower layer.
     FOLDER_ANEW,
     LINK,
     OTHER,
-    /// What was there is not there any more.
+    /// The path does not exist.
     GONE
   }
 
   static final TreeEntry NOTHING = new TreeEntry(Kind.GONE, "", "", "", 0, 0);
   private static final LinkOption AS_IT_IS = LinkOption.NOFOLLOW_LINKS;
 
-  /// The entry at that path; empty when there is none.
+  /// Reads the entry at a path; empty if there is none.
   ///
-  /// @param overlay whether the path is in the upper folder of an overlay, which marks what is gone
+  /// @param overlay whether the path is in an overlayfs upper directory, where whiteouts mark
+  ///   deletions
   static Optional<TreeEntry> at(Path path, boolean overlay) throws IOException {
     if (!Files.exists(path, AS_IT_IS)) {
       return Optional.empty();

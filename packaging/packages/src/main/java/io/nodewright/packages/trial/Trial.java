@@ -7,25 +7,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Takes a package through its life, stage by stage, as the operator would.
+/// Runs a package through its lifecycle on a disposable local host, stage by stage, as the operator
+/// would. Implements `kubectl nodewright package run`.
 public final class Trial {
 
   private final TrialPlan plan;
   private final Consumer<StageOutcome> told;
   private boolean good = true;
 
-  /// @param told is told of each stage when it is over
+  /// @param told receives each stage's outcome when it finishes
   public Trial(TrialPlan plan, Consumer<StageOutcome> told) {
     this.plan = plan;
     this.told = told;
   }
 
-  /// Runs it.
+  /// Runs the planned stages.
   ///
-  /// @param work an empty folder, on a file system that can carry an overlay
-  /// @return whether everything is as it should be
-  /// @throws IOException when this computer does not let us, or something of the package cannot be
-  ///   read
+  /// @param work an empty directory on a file system that supports overlayfs
+  /// @return whether every stage passed or was skipped
+  /// @throws IOException if the host cannot be started, or the package's files or config keys are
+  ///   missing
   public boolean run(Path work) throws IOException {
     List<PackageFolder> all = new ArrayList<>(plan.before());
     all.add(plan.tried());
@@ -51,7 +52,7 @@ public final class Trial {
     }
   }
 
-  /// Installed, run again, changed, uninstalled.
+  /// Installs, reruns, reconfigures and uninstalls the package. Returns false if a stage failed.
   private boolean life(TriedStages on) throws IOException {
     HostTree before = on.tree();
     on.install(plan.tried());
@@ -68,7 +69,7 @@ public final class Trial {
     }
     if (on.installed().source().config().expectedConfigFiles().isEmpty()
         && plan.change().isEmpty()) {
-      // Nothing that could change is known.
+      // The package has no config to change.
     } else if (plan.change().isEmpty()) {
       leaveOut("config", "config change", "pass new values with --change KEY=VALUE");
     } else if (plan.wants("config")) {
@@ -95,7 +96,7 @@ public final class Trial {
             || tell("post-interrupt", on.stage("post-interrupt", "post-interrupt")));
   }
 
-  /// An older version installed, upgraded, uninstalled.
+  /// Installs an older version, upgrades it, then uninstalls the package.
   private void upgraded(TriedStages on, PackageFolder older) throws IOException {
     HostTree before = on.tree();
     String version = older.config().version();
@@ -118,9 +119,9 @@ public final class Trial {
         () -> new StageOutcome(name, StageOutcome.Verdict.LEFT_OUT, List.of(), List.of(), why));
   }
 
-  /// Runs a stage if it is wanted, and tells of it.
+  /// Runs a stage if the plan includes it, and reports the outcome.
   ///
-  /// @return whether to go on
+  /// @return whether to continue
   private boolean tell(String stage, TriedStages.Work work) throws IOException {
     if (!plan.wants(stage)) {
       return true;

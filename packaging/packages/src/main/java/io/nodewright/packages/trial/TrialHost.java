@@ -19,7 +19,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// A throw-away host: a folder in namespaces of its own, and the agent's container on it.
+/// A disposable host: a directory in its own Linux namespaces, with a simulated container for the
+/// agent.
 final class TrialHost implements AutoCloseable {
 
   private static final int OUTPUT_LIMIT = 64 * 1024;
@@ -38,13 +39,13 @@ final class TrialHost implements AutoCloseable {
     this.answers = process.inputReader();
   }
 
-  /// What one run of a program came to.
   record Ran(int code, String stdout, String stderr) {}
 
-  /// Starts one.
+  /// Starts a host.
   ///
-  /// @param work an empty folder
-  /// @throws IOException when this computer does not let us; the text says what to do
+  /// @param work an empty directory
+  /// @param seeds directories whose files are copied to the host first
+  /// @throws IOException if this machine does not allow it; the message suggests a fix
   static TrialHost start(Path work, List<Path> seeds) throws IOException {
     HostSeed.plant(Files.createDirectories(work.resolve("host")));
     HostSeed.plant(Files.createDirectories(work.resolve("container")));
@@ -83,7 +84,7 @@ final class TrialHost implements AutoCloseable {
                 "--",
                 "bash",
                 "-c",
-                // Its ids are written from outside; then it goes on.
+                // Wait until this JVM has written the namespace's uid_map and gid_map.
                 "read -r _; exec unshare --mount --pid --ipc --uts --net --fork --kill-child=KILL"
                     + " -- bash \"$0\" \"$@\"",
                 script.toString(),
@@ -112,20 +113,19 @@ final class TrialHost implements AutoCloseable {
     }
   }
 
-  /// Where the host's root lies.
+  /// The host's root directory on this machine.
   Path root() {
     return work.resolve("host");
   }
 
-  /// What is on it, but for `leftOut`.
+  /// A snapshot of the host's files, except `leftOut`.
   HostTree tree(List<String> leftOut) throws IOException {
     return HostTree.of(work, leftOut);
   }
 
   /// Runs the agent in its container.
   ///
-  /// @param patience how long it may take
-  /// @throws IOException when it takes longer; the host is gone then
+  /// @throws IOException if it times out, which also kills the host
   Ran agent(Map<String, String> environment, List<String> arguments, Duration patience)
       throws IOException {
     List<String> words = new ArrayList<>(List.of("/usr/bin/env", "-i", "--"));
@@ -144,7 +144,7 @@ final class TrialHost implements AutoCloseable {
         Integer.parseInt(code), text(run.resolve("stdout")), text(run.resolve("stderr")));
   }
 
-  /// The calls to stand-ins since it was asked last.
+  /// Returns and clears the recorded calls to stubbed programs.
   List<String> calls() throws IOException {
     Path calls = new ConfinedTree(root()).resolve("run/trial/calls");
     if (!Files.isRegularFile(calls, LinkOption.NOFOLLOW_LINKS)) {
@@ -194,7 +194,7 @@ final class TrialHost implements AutoCloseable {
     }
   }
 
-  /// Ends all that runs on it. The folder stays.
+  /// Kills all of the host's processes. The directory is kept.
   @Override
   public void close() {
     process.destroyForcibly();

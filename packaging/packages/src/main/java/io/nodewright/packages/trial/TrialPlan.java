@@ -12,18 +12,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What a package is tried with.
+/// The inputs of a trial run.
 ///
-/// @param tried the package
-/// @param before older versions of it, none or one, that an upgrade is tried from
-/// @param config the configMap: keys and values
-/// @param change keys with other values, for a change of the configMap; empty for none
-/// @param labels of the node
-/// @param environment the package's `env` in the resource
-/// @param interrupt the interrupt's data as the operator hands it to the agent, a JSON object;
-///   empty for none
-/// @param stages the stages to try, by their words; empty for all
-/// @param patience how long one run of the agent may take
+/// @param tried the package under test
+/// @param before at most one older version, to test an upgrade from
+/// @param config the ConfigMap entries
+/// @param change new values for testing a config update; empty for none
+/// @param labels the node's labels
+/// @param environment the package's `env` in the NodeWright
+/// @param interrupt the JSON payload that the operator would pass to the agent; empty for none
+/// @param stages the names of the stages to run; empty for all
+/// @param patience the time limit for each run of the agent
 /// @param seeds directories whose files are copied to the host before the first stage
 public record TrialPlan(
     PackageFolder tried,

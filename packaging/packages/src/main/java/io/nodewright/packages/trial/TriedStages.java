@@ -14,23 +14,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The stages of the package that is installed on a trial's host, each as work to be done.
+/// Builds the tasks that run a package's stages on a [TrialHost] and check their effects.
 final class TriedStages {
 
-  /// What of the host is not the package's doing.
+  /// Paths that the agent and the stubs write to, which do not count as changes by the package.
   private static final List<String> AGENTS =
       List.of(InstalledPackage.STATE, InstalledPackage.LOGS, "/run/trial");
 
   private static final String BANNER_END = "-".repeat(20) + "\n";
 
-  /// What the agent prints before a step.
+  /// Matches the header that the agent prints before a step.
   private static final Pattern HEADER =
       Pattern.compile("[a-z-]+ (?<path>\\S+) \\[.*] \\[.*] Idempotence[.]\\w+ (True|False)");
 
   private final TrialHost host;
   private final TrialPlan plan;
 
-  /// What an interrupt changed is not for the package to take back.
+  /// Paths that the interrupt changed. The uninstall is not expected to restore them.
   private final Set<String> byInterrupt = new HashSet<>();
 
   private @Nullable InstalledPackage present;
@@ -40,7 +40,7 @@ final class TriedStages {
     this.plan = plan;
   }
 
-  /// A stage that is done when it is called for.
+  /// A stage that has not run yet.
   interface Work {
     StageOutcome done() throws IOException;
   }
@@ -57,7 +57,7 @@ final class TriedStages {
     return here;
   }
 
-  /// Puts a package on the host, in place of the one before.
+  /// Copies a package to the host and uses it for the following stages.
   void install(PackageFolder source) throws IOException {
     InstalledPackage next = new InstalledPackage(host.root(), source);
     if (!next.equals(present)) {
@@ -77,12 +77,12 @@ final class TriedStages {
         .isPresent();
   }
 
-  /// A stage and its check.
+  /// Runs a stage and its check.
   Work stage(String name, String stage) {
     return () -> both(name, stage, tree());
   }
 
-  /// The same once more, which is to change nothing.
+  /// Reruns a stage and its check, and verifies that no file changes.
   Work again(String name, String stage) {
     return () -> {
       StageOutcome outcome = both(name, stage, tree());
@@ -93,7 +93,7 @@ final class TriedStages {
     };
   }
 
-  /// The uninstall, after which the host is to be as it was.
+  /// Runs the uninstall and verifies that the host matches `before`.
   Work uninstall(String name, HostTree before) {
     return () -> {
       StageOutcome outcome = both(name, "uninstall", tree());
@@ -111,7 +111,7 @@ final class TriedStages {
     };
   }
 
-  /// The interrupt that the resource declares.
+  /// Runs the planned interrupt.
   Work interrupt() {
     return () -> {
       HostTree before = tree();
@@ -119,7 +119,7 @@ final class TriedStages {
           Base64.getEncoder().encodeToString(plan.interrupt().getBytes(StandardCharsets.UTF_8));
       TrialHost.Ran ran = agent(List.of("interrupt", "/root", installed().copy(), data));
       if (ran.code() == 0) {
-        ran = agent(List.of("interrupt", "/root", installed().copy(), data)); // after a reboot
+        ran = agent(List.of("interrupt", "/root", installed().copy(), data)); // verifies a reboot
       }
       StageOutcome outcome = outcome("interrupt", ran, before);
       outcome.changes().forEach(change -> byInterrupt.add(change.path()));
@@ -142,7 +142,8 @@ final class TriedStages {
 
   private StageOutcome outcome(String name, TrialHost.Ran ran, HostTree before) throws IOException {
     List<TreeChange> changes = new ArrayList<>(before.changesTo(tree()));
-    // The agent lays root_dir over the host in every stage; the package cannot help that.
+    // The agent copies root_dir in every stage, so rewriting those files is not the package's
+    // fault.
     changes.removeIf(change -> change.writtenAnew() && installed().laid(change.path()));
     return ran.code() == 0
         ? new StageOutcome(name, StageOutcome.Verdict.PASSED, changes, host.calls(), "")
@@ -158,7 +159,7 @@ final class TriedStages {
         why.strip());
   }
 
-  /// What the steps wrote, and what the agent said of it.
+  /// The steps' output and the agent's errors, without the banner and other log lines.
   private static String words(TrialHost.Ran ran) {
     int end = ran.stdout().lastIndexOf(BANNER_END);
     String out = end < 0 ? ran.stdout() : ran.stdout().substring(end + BANNER_END.length());
@@ -171,7 +172,7 @@ final class TriedStages {
         .lines()
         .filter(line -> !line.matches("time=\\S+ level=(INFO|WARN) .*"))
         .map(line -> line.replaceFirst("^time=\\S+ level=ERROR ", "agent: "))
-        .map(line -> line.replaceFirst(" log=\"[^\"]*\"", "")) // gone with the host
+        .map(line -> line.replaceFirst(" log=\"[^\"]*\"", "")) // the log is deleted
         .forEach(lines::add);
     return String.join("\n", lines);
   }

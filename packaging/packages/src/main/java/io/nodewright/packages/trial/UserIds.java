@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Who is who in a user namespace. With root rights every id is itself; without, root inside is the
-/// user outside and there is no one else. Either way root inside is nobody special here.
+/// Sets up a user namespace's ID mappings. When run as root, every ID maps to itself. Otherwise
+/// only root is mapped, to the calling user.
 final class UserIds {
 
   private static final String ALL = "0 0 4294967295";
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /// What commonly forbids user namespaces, and what lifts it.
+  /// Sysctls that commonly block user namespaces: name, blocking value, suggested value.
   private static final List<List<String>> SETTINGS =
       List.of(
           List.of("kernel/unprivileged_userns_clone", "0", "1"),
@@ -23,9 +23,9 @@ final class UserIds {
 
   private UserIds() {}
 
-  /// Writes the ids of the namespace that `process` makes for itself.
+  /// Waits for `process` to enter a new user namespace, then writes its ID mappings.
   ///
-  /// @throws IOException when it makes none, with what to do about it
+  /// @throws IOException if it does not; the message suggests a fix
   static void map(Process process) throws IOException {
     Path there = Path.of("/proc", Long.toString(process.pid()));
     awaitNamespace(process, there);
@@ -40,7 +40,8 @@ final class UserIds {
     }
   }
 
-  /// What to do where user namespaces are forbidden; empty when no setting says so.
+  /// The `sysctl` commands that would enable user namespaces; empty if no known setting blocks
+  /// them.
   static String advice() {
     StringBuilder advice = new StringBuilder();
     for (List<String> setting : SETTINGS) {

@@ -9,14 +9,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
-/// A folder for one trial.
-///
-/// @param path where it is
+/// The temporary working directory of one trial run.
 public record WorkFolder(Path path) implements AutoCloseable {
 
-  /// Makes an empty one.
+  /// Creates an empty directory.
   ///
-  /// @param in the folder to make it in; empty for that of temporary files
+  /// @param in the parent directory; empty for the system's temporary directory
   public static WorkFolder make(String in) throws IOException {
     if (in.isEmpty()) {
       return new WorkFolder(Files.createTempDirectory("nodewright-trial").toRealPath());
@@ -25,7 +23,7 @@ public record WorkFolder(Path path) implements AutoCloseable {
     return new WorkFolder(Files.createTempDirectory(folder, "trial").toRealPath());
   }
 
-  /// Removes it with all that is in it; links are not followed.
+  /// Deletes the directory tree without following symlinks.
   public void remove() throws IOException {
     Files.walkFileTree(path, new Removal());
   }
@@ -40,7 +38,7 @@ public record WorkFolder(Path path) implements AutoCloseable {
     @Override
     public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
         throws IOException {
-      // Steps may have locked one, and overlay mounts leave one that nobody may open.
+      // A step may have made it read-only, and overlayfs leaves a directory with mode 000.
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
       return FileVisitResult.CONTINUE;
     }
@@ -53,7 +51,7 @@ public record WorkFolder(Path path) implements AutoCloseable {
 
     @Override
     public FileVisitResult visitFileFailed(Path file, IOException problem) throws IOException {
-      // A folder that could not be opened; with its rights changed it can.
+      // An unreadable directory: grant access, then delete it.
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
       new WorkFolder(file).remove();
       return FileVisitResult.CONTINUE;

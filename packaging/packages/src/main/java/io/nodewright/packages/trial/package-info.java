@@ -1,7 +1,7 @@
-/// A package's whole life on a throw-away host of this computer, through the real agent: what each
-/// stage changes, whether a second run changes nothing, and whether uninstall brings everything
-/// back. The host is a folder in namespaces of its own; no root rights are needed, and nothing that
-/// a step does reaches this computer.
+/// Tests a package with the real agent on a disposable local host. Reports what each stage changes,
+/// whether a rerun is idempotent, and whether the uninstall restores the host. The host is a
+/// directory in its own Linux namespaces, so root is not needed and steps do not affect this
+/// machine.
 @NullMarked
 package io.nodewright.packages.trial;
 

@@ -1,12 +1,14 @@
-# host.sh - the throw-away host of a trial, and the agent's container on it.
+# host.sh - sets up the disposable host of `package run` and the agent's container on it.
 #
 # usage: host.sh WORK JAVA [SOURCE NAME]...
 #
-# Runs as root of a user namespace, in fresh mount, PID, IPC, UTS and network namespaces. WORK/host is
-# the host's root; WORK/usr has what it changes in /usr, WORK/proc-sys what it changes in /proc/sys.
-# WORK/container is the root of the agent's container, which has the host at /root, JAVA at /opt/java
-# and each SOURCE at /opt/agent/NAME. Says READY, then reads orders: for a line N it runs the words of
-# WORK/runs/N/command, each ended by a NUL, and answers with their exit code. Ends with its input.
+# Runs as root in a user namespace, with new mount, PID, IPC, UTS and network namespaces.
+# WORK/host is the host's root, WORK/usr holds its changes to /usr, and WORK/proc-sys is its /proc/sys.
+# WORK/container is the root of the agent's container, which mounts the host at /root, JAVA at
+# /opt/java and each SOURCE at /opt/agent/NAME.
+#
+# Prints READY, then reads run numbers from stdin until end of file. For each number N, it runs the
+# NUL-terminated arguments in WORK/runs/N/command and prints the exit code.
 
 set -Eeuo pipefail
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin
@@ -17,8 +19,8 @@ shift 2
 host=$work/host container=$work/container
 trap 'echo "setup failed at line $LINENO: $BASH_COMMAND" >&2' ERR
 
-# show SOURCE TARGET: a folder or file of this computer, for reading. Making it read-only can be
-# refused where the source's own mount has flags that cannot be given up.
+# show SOURCE TARGET: bind-mounts a file or directory of this machine, read-only if possible. The
+# remount fails if the source's mount has locked flags.
 show() {
   if [ -d "$1" ]; then
     mkdir -p "$2"
@@ -31,7 +33,7 @@ show() {
   mount -o remount,bind,ro "$2" 2>/dev/null || true
 }
 
-# The harmless devices only.
+# Exposes only harmless devices.
 devices() {
   local name
   mkdir -p "$1/dev"
@@ -48,7 +50,7 @@ devices() {
   for name in stdin:0 stdout:1 stderr:2; do ln -s "/proc/self/fd/${name#*:}" "$1/dev/${name%:*}"; done
 }
 
-# The kernel is this computer's too, so its settings are shown as files of the host's own.
+# The kernel is shared with this machine, so /proc/sys is replaced with a private copy.
 kernel() {
   mkdir -p "$1/proc" "$1/sys"
   mount -t proc proc "$1/proc"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Stands in for the command of the same name; procps is known to read the kernel's settings.
+# Stub for service: records the call. For procps, it also applies the sysctl configuration files.
 echo "service $*" >>/run/trial/calls
 [ "$1" = procps ] || exit 0
 cat /etc/sysctl.d/*.conf /etc/sysctl.conf 2>/dev/null | while IFS='=' read -r key value; do

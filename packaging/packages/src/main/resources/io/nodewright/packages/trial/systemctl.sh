@@ -1,4 +1,4 @@
 #!/bin/sh
-# Stands in for a service manager: a trial has none. Notes what it is told.
+# Stub for systemctl: records the call, and forwards reboot and poweroff to the reboot stub.
 echo "systemctl $*" >>/run/trial/calls
 case " $* " in *' reboot '* | *' poweroff '*) exec /usr/local/sbin/reboot ;; esac

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Two versions side by side.
 class ComparisonTest {
 
   @TempDir Path folder;
@@ -32,7 +31,7 @@ class ComparisonTest {
   }
 
   @Test
-  @DisplayName("steps, keys and files that came and went; fields of steps that changed")
+  @DisplayName("added, removed and changed steps, keys and files are listed")
   void differences() throws IOException {
     Path older = aPackage("older", Set.of(SkeletonStage.APPLY, SkeletonStage.UNINSTALL));
     Path newer = aPackage("newer", Set.of(SkeletonStage.APPLY, SkeletonStage.CONFIG));

@@ -41,7 +41,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Images of packages.
 class PackageImageTest {
 
   @TempDir Path folder;
@@ -84,7 +83,7 @@ class PackageImageTest {
   }
 
   @Test
-  @DisplayName("other times, another umask, another folder, an archive for a base: the same image")
+  @DisplayName("the digest does not depend on file times, umask, directory or the base's format")
   void reproducible() throws IOException {
     ImageLayout one = build(aPackage("one"), base.folder(), "first");
     Path other = aPackage("other");
@@ -110,7 +109,7 @@ class PackageImageTest {
   }
 
   @Test
-  @DisplayName("the image is the base with the package's parts on top, without top-level dotfiles")
+  @DisplayName("the image adds the package to the base, without top-level dotfiles")
   void content() throws IOException {
     Path source = aPackage("one");
     Files.writeString(source.resolve(".notes"), "mine");
@@ -133,7 +132,7 @@ class PackageImageTest {
   }
 
   @Test
-  @DisplayName("a base without a shell, or for other computers, is refused with what to take")
+  @DisplayName("a base without the copy tools or for another architecture is rejected")
   void wrongBase() throws IOException {
     Path source = aPackage("one");
     Path bare = base("bare", Architecture.here(), "bin/sh", "bin/mkdir").folder();
@@ -173,7 +172,7 @@ class PackageImageTest {
   }
 
   @Test
-  @DisplayName("a base of this computer's programs has all that they need")
+  @DisplayName("a base built from this machine's programs includes their libraries")
   void thisComputer() throws IOException {
     ImageLayout image =
         new PackageImage(
@@ -191,7 +190,7 @@ class PackageImageTest {
   }
 
   @Test
-  @DisplayName("a base with a registry in its name is a registry's, unless it is there as a path")
+  @DisplayName("a base is parsed as a registry reference, a local path or this-computer")
   void named() throws IOException {
     BaseImage.Registries nobodys = image -> new Pull(image, false, Credentials.NONE);
     assertInstanceOf(
@@ -205,7 +204,7 @@ class PackageImageTest {
 
   @Test
   @Tag("sandbox")
-  @DisplayName("a node can take the package out of the image by the image's own shell")
+  @DisplayName("the image's own shell can copy the package out, as a node would")
   void copied() throws IOException, InterruptedException {
     ImageLayout image =
         new PackageImage(

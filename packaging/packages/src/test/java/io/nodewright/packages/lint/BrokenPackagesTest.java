@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Packages with one fault each: what is said names the place and the fix, and nothing else is
-/// said.
+/// Each case breaks a valid package in one way and expects exactly one issue, with its location and
+/// fix.
 class BrokenPackagesTest {
 
   @TempDir Path folder;
@@ -35,13 +35,13 @@ class BrokenPackagesTest {
   }
 
   @Test
-  @DisplayName("a new package has nothing wrong")
+  @DisplayName("a generated package has no issues")
   void good() throws IOException {
     assertEquals(List.of(), Lint.of(folder));
     assertEquals(List.of(), Lint.of(folder.resolve("config.json")));
   }
 
-  /// Breaks a package.
+  /// An edit that breaks a package.
   interface Fault {
     void in(Path folder) throws IOException;
   }
@@ -73,7 +73,7 @@ class BrokenPackagesTest {
     String apply = "\"path\": \"apply.sh\"";
     return Stream.of(
         fault(
-            "a comma too many",
+            "an extra comma",
             config("\"v1\",", "\"v1\",,"),
             "ERROR config.json:2: not JSON: column",
             "trailing commas"),
@@ -113,22 +113,22 @@ class BrokenPackagesTest {
             "ERROR config.json /modes/apply/0/returncodes: at least one",
             "write \"returncodes\": [0]"),
         fault(
-            "a return code that cannot be",
+            "a return code out of range",
             config("\"returncodes\": [0]", "\"returncodes\": [0, 256]"),
             "WARN config.json /modes/apply/0/returncodes: 256 can never match",
             "0 to 255"),
         fault(
-            "a truth in quotes",
+            "a quoted boolean",
             config("\"on_host\": true", "\"on_host\": \"true\""),
             "ERROR config.json /modes/apply/0/on_host: boolean expected",
             "without quotes"),
         fault(
-            "a stage without its check",
+            "a misspelled mode",
             config("\"apply-check\"", "\"uninstall-chek\""),
             "ERROR config.json /modes: unknown mode \"uninstall-chek\"",
             "did you mean \"uninstall-check\"?"),
         fault(
-            "an upgrade step elsewhere",
+            "an upgrade step in apply",
             config("\"upgrade_step\": false", "\"upgrade_step\": true"),
             "ERROR config.json /modes/apply/0: upgrade_step is allowed in upgrade",
             "\"upgrade_step\": false"),
@@ -151,17 +151,17 @@ class BrokenPackagesTest {
             "ERROR config.json: step path \"../apply.sh\" leads out of skyhook_dir",
             "below skyhook_dir"),
         fault(
-            "a step whose file is not there",
+            "a missing step file",
             config(apply, "\"path\": \"Apply.sh\""),
             "ERROR config.json: step files not found: Apply.sh",
             "case-sensitive"),
         fault(
-            "a key twice",
+            "a duplicate key",
             config("  \"modes\"", "  \"package_name\": \"demo\",\n  \"modes\""),
             "ERROR config.json /package_name: duplicate key",
             "remove one"),
         fault(
-            "a field nobody knows",
+            "an unknown field",
             config("\"on_host\": true,", "\"on_host\": true, \"return_codes\": [0],"),
             "WARN config.json /modes/apply/0/return_codes: unknown field",
             "did you mean \"returncodes\"?"),
@@ -193,7 +193,7 @@ class BrokenPackagesTest {
             "ERROR skyhook_dir/apply.sh: leads outside the package directory",
             "copy of the file"),
         fault(
-            "no first line",
+            "no shebang",
             script("post_interrupt_check.sh", "test -d /etc/demo || exit 1\n"),
             "ERROR skyhook_dir/post_interrupt_check.sh:1: has no \"#!\" line",
             "#!/usr/bin/env bash"),
@@ -227,17 +227,17 @@ class BrokenPackagesTest {
             "ERROR skyhook_dir/post_interrupt.sh:4: ",
             "sh -n skyhook_dir/post_interrupt.sh"),
         fault(
-            "a check that looks at nothing",
+            "a check that tests nothing",
             script("apply_check.sh", "#!/bin/bash\n# later\necho fine\nexit 0\n"),
             "WARN skyhook_dir/apply_check.sh: this check tests nothing",
             "exit 1"),
         fault(
-            "a check whose finding is lost",
+            "a check that ignores a failed test",
             script("apply_check.sh", "#!/bin/sh\ntest -e /etc/demo/defaults\necho looked\n"),
             "WARN skyhook_dir/apply_check.sh: this check can never fail",
             "set -euo pipefail"),
         fault(
-            "a check whose finding is excused",
+            "a check that ends in || true",
             script(
                 "apply_check.sh", "#!/bin/sh\nset -e\ngrep -q blue /etc/demo/defaults || true\n"),
             "WARN skyhook_dir/apply_check.sh: this check can never fail",
@@ -265,7 +265,7 @@ class BrokenPackagesTest {
   }
 
   @Test
-  @DisplayName("a stage without its check, and a package without a way back")
+  @DisplayName("a missing check mode and a missing uninstall are reported")
   void missing() throws IOException {
     Path config = folder.resolve("config.json");
     String good = Files.readString(config);

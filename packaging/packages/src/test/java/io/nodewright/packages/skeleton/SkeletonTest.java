@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// New packages.
+/// Generating new packages.
 class SkeletonTest {
 
   @TempDir Path folder;
@@ -29,7 +29,7 @@ class SkeletonTest {
     return new Skeleton("demo", "1.0.0", stages, new SkeletonInterrupt.None());
   }
 
-  @ParameterizedTest(name = "a package without {0} has nothing wrong but what is missing")
+  @ParameterizedTest(name = "omitting {0} causes no lint issue other than a missing uninstall")
   @EnumSource
   void without(SkeletonStage stage) throws IOException {
     skeleton(EnumSet.complementOf(EnumSet.of(stage))).write(folder);
@@ -39,7 +39,7 @@ class SkeletonTest {
   }
 
   @Test
-  @DisplayName("scripts are executable whatever the umask is, other files are not")
+  @DisplayName("scripts are executable regardless of the umask, and other files are not")
   void rights() throws IOException {
     skeleton(EnumSet.allOf(SkeletonStage.class)).write(folder);
     assertTrue(Files.isExecutable(folder.resolve("skyhook_dir/apply.sh")));
@@ -47,7 +47,7 @@ class SkeletonTest {
   }
 
   @Test
-  @DisplayName("what is there is not overwritten")
+  @DisplayName("existing files are not overwritten")
   void inTheWay() throws IOException {
     Files.writeString(folder.resolve("config.json"), "mine");
     Skeleton skeleton = skeleton(EnumSet.of(SkeletonStage.APPLY));
@@ -58,7 +58,7 @@ class SkeletonTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "A", "1a", "a/b", "a-", "../a"})
-  @DisplayName("names that could not be a package's key, a file or an image")
+  @DisplayName("names that are invalid as a package key, file name or image name are rejected")
   void names(String name) {
     assertThrows(
         IllegalArgumentException.class,
@@ -68,7 +68,7 @@ class SkeletonTest {
   }
 
   @Test
-  @DisplayName("the README declares the interrupt in the resource")
+  @DisplayName("the README's example NodeWright declares the interrupt")
   void interrupt() {
     String readme =
         new Skeleton(

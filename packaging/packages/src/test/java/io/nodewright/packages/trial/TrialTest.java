@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Packages on a throw-away host, by the real agent.
+/// Runs packages with the real agent on a disposable host.
 @Tag("sandbox")
 class TrialTest {
 
@@ -91,7 +91,7 @@ class TrialTest {
   }
 
   @Test
-  @DisplayName("a new package lives its whole life: installed, run again, changed, upgraded, gone")
+  @DisplayName("a generated package passes install, rerun, config change, upgrade and uninstall")
   void wholeLife() throws IOException {
     Path older = aPackage("older", "0.9.0");
     assertTrue(run(List.of(older), Map.of("settings", "color = red")), outcomes::toString);
@@ -121,7 +121,7 @@ class TrialTest {
   }
 
   @Test
-  @DisplayName("a step that fails: its output and what the agent says, and nothing after it")
+  @DisplayName("a failed step stops the run and reports its output and the agent's error")
   void failing() throws IOException {
     append("config.sh", "echo 'cannot do this' >&2\nexit 7\n");
     assertFalse(run(List.of(), NONE));
@@ -134,7 +134,7 @@ class TrialTest {
   }
 
   @Test
-  @DisplayName("a step that writes again what is so already: a second run is not clean")
+  @DisplayName("a step that rewrites an unchanged file is reported as not idempotent")
   void writesAgain() throws IOException {
     append("apply.sh", "echo x > /etc/demo-again\n");
     assertFalse(run(List.of(), NONE, "apply"));
@@ -144,7 +144,7 @@ class TrialTest {
   }
 
   @Test
-  @DisplayName("what uninstall leaves, takes too much of or changes is said, in /usr as well")
+  @DisplayName("changes that uninstall does not revert are reported, including those in /usr")
   void leftOver() throws IOException {
     append(
         "apply.sh",
@@ -158,11 +158,11 @@ class TrialTest {
     assertTrue(told.contains("+ /usr/local/demo  2 bytes, mode 0644"), told);
     assertTrue(told.contains("~ /etc/services  mode 0644, then 0600"), told);
     assertTrue(told.contains("- /usr/bin/factor"), told);
-    assertTrue(Files.exists(Path.of("/usr/bin/factor")), "this computer's own is still there");
+    assertTrue(Files.exists(Path.of("/usr/bin/factor")), "this machine's copy still exists");
   }
 
   @Test
-  @DisplayName("a step finds no way to this computer: not its files, nor its kernel's settings")
+  @DisplayName("a step cannot reach this machine's files or kernel settings")
   void apart() throws IOException {
     Path here = Files.writeString(folder.resolve("secret"), "x");
     append(
@@ -183,7 +183,7 @@ class TrialTest {
   }
 
   @Test
-  @DisplayName("an expected key without a value is named, with the flag that gives it")
+  @DisplayName("a missing config key is reported along with the flag that sets it")
   void keyMissing() throws IOException {
     Path config = folder.resolve("demo/config.json");
     Files.writeString(

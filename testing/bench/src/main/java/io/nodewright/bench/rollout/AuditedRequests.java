@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// How often the operator asked for what, from the API server's audit log.
+/// Counts the operator's requests in the API server's audit log.
 final class AuditedRequests {
 
   private static final String OPERATOR = "nodewright-operator";
 
   private AuditedRequests() {}
 
-  /// Counts by `verb resource[/subresource]`, events and the lease left in.
+  /// Counts by `verb resource[/subresource]`, including events and leases.
   static SortedMap<String, Integer> ofOperator(Path log) throws IOException {
     JsonMapper json = JsonMapper.builder().build();
     SortedMap<String, Integer> counts = new TreeMap<>();

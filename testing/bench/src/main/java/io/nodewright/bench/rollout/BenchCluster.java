@@ -51,9 +51,9 @@ final class BenchCluster implements AutoCloseable {
     return release;
   }
 
-  /// Starts measuring, and returns the task that records the time and CPU used since.
+  /// Starts measuring, and returns a task that records the wall time and CPU used since.
   ///
-  /// @param others processes to measure besides the cluster's, by name
+  /// @param others the PIDs of processes to measure besides the cluster's, by name
   Runnable startMeasuring(Map<String, Long> others, Results.Column results) {
     Map<String, Long> pids = new LinkedHashMap<>(others);
     pids.putAll(sandbox.controlPlane().processes());

@@ -11,7 +11,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A source tree whose operator image has been built by its own launcher.
+/// A source tree, with the operator image that its own `./nodewright` script built.
 record Build(String name, Path root) {
 
   private static final String IMAGES = "target/bench-images";
@@ -51,7 +51,7 @@ record Build(String name, Path root) {
     return root.resolve("chart");
   }
 
-  /// Unpacks the image into `directory` and returns its entry point, with paths below there.
+  /// Unpacks the image into `directory` and returns its entrypoint, with the paths adjusted.
   ///
   /// @param jvmOptions take precedence over the image's
   List<String> unpack(Path directory, List<String> jvmOptions) throws IOException {
@@ -63,7 +63,7 @@ record Build(String name, Path root) {
           directory,
           "tar",
           "-xf",
-          blob(layer).toString()); // keeps the times that the AOT cache checks
+          blob(layer).toString()); // tar keeps the mtimes that the AOT cache checks
     }
     List<String> command = new ArrayList<>();
     for (JsonNode entry : JSON.readTree(blob(manifest.path("config"))).at("/config/Entrypoint")) {

@@ -15,7 +15,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// The least that a rollout costs: a client that only creates each node's Jobs and awaits them.
+/// A lower bound for a rollout's cost: a client that only creates each node's Jobs and waits for
+/// them.
 final class Floor implements ResourceEventHandler<Job> {
 
   private static final String TEMPLATE_NODE = Population.node(0);
@@ -32,7 +33,7 @@ final class Floor implements ResourceEventHandler<Job> {
     this.templates = templates;
   }
 
-  /// The Jobs that an operator ran on one node, without what ties them to its cluster.
+  /// The Jobs that the operator ran on one node, stripped of cluster-specific fields.
   static List<Job> templates(KubernetesClient client) {
     List<Job> jobs =
         client

@@ -10,13 +10,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The table of figures, with a column for each run.
+/// The table of measurements, with a column for each run.
 final class Results {
 
   private final List<String> columns = new ArrayList<>();
   private final Map<String, Map<String, Double>> rows = new LinkedHashMap<>();
 
-  /// Receives one run's figures.
+  /// Receives one run's measurements.
   interface Column {
     void put(String figure, double value);
   }

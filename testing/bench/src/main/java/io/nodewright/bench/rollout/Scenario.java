@@ -5,7 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// What is rolled out, to how many nodes, and under which limits.
+/// The command-line options that define what is rolled out, to how many nodes and under which
+/// limits.
 final class Scenario {
 
   @Option(names = "--nodes", paramLabel = "N", description = "Hollow nodes.")
@@ -55,7 +56,7 @@ final class Scenario {
         : Optional.empty();
   }
 
-  /// Apply and config, then interrupt and post-interrupt after a drain.
+  /// Apply and config, plus interrupt and post-interrupt with `--drain`.
   int stagesPerNode() {
     return nodeWrights * (drain ? 4 : 2);
   }

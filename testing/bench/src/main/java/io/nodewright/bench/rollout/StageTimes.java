@@ -9,7 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Times stages as the hollow kubelets run them, which costs the API server no further watch.
+/// Measures the gaps between stages from inside the hollow kubelets, so that the API server needs
+/// no extra watch.
 final class StageTimes implements HollowStep.Rule {
 
   private static final HollowStep.Rule STEPS = HollowStep.succeedAfter(Duration.ofMillis(100));
@@ -34,7 +35,7 @@ final class StageTimes implements HollowStep.Rule {
     }
   }
 
-  /// A percentile of the seconds from the end of one stage's pod to the start of the next.
+  /// A percentile of the time from the end of one stage's pod to the start of the next, in seconds.
   synchronized double gap(int percent) {
     return gaps.stream().sorted().skip(gaps.size() * (long) percent / 100).findFirst().orElse(0L)
         / 1e9;

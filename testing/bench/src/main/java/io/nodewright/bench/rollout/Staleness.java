@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Measures how long `completeNodes` went without counting a node that was complete.
+/// Measures how far `status.completeNodes` lagged behind the nodes' actual completion.
 final class Staleness {
 
   private static final long PAGE_SIZE = 500;
@@ -36,8 +36,8 @@ final class Staleness {
         .reduce(0, Math::max);
   }
 
-  /// Reads the times from the Nodes' conditions. They precede the writes and are rounded down, so
-  /// staleness is overstated.
+  /// Reads the completion times from the Nodes' conditions. These timestamps are taken before the
+  /// write and rounded down, so staleness is overstated.
   static List<Instant> completions(KubernetesClient client, String nodeWright) {
     List<Instant> times = new ArrayList<>();
     ListOptions options = new ListOptionsBuilder().withLimit(PAGE_SIZE).build();

@@ -13,7 +13,7 @@ import java.util.List;
 /// @param chart Helm's arguments for the chart
 /// @param plugin the plugin, unpacked from its archive
 public record Distribution(List<String> chart, Plugin plugin) {
-  /// Whether the chart comes from the registry, and so names its own images.
+  /// Whether the chart comes from the registry, in which case it already references its images.
   public boolean published() {
     return chart.getFirst().startsWith("oci://");
   }

@@ -6,13 +6,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Helm at work on the cluster.
+/// Runs Helm against the test cluster.
 ///
-/// @param program its binary
-/// @param kubeconfig whom it works for
-/// @param home a folder for what it keeps
+/// @param home the directory for Helm's cache, configuration and data
 public record Helm(Path program, Path kubeconfig, Path home) {
-  /// Runs it and returns what it said.
+  /// Runs Helm and returns its output.
   public String run(List<String> arguments) throws IOException {
     List<String> words =
         new ArrayList<>(

@@ -10,9 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// A registry that only this computer and its nodes reach.
+/// A container registry that only this machine and the test nodes can reach.
 public final class ImageRegistry implements AutoCloseable {
-  /// Its address.
   public static final String ADDRESS = Addresses.HERE + ":5000";
 
   private static final Duration READY_WITHIN = Duration.ofSeconds(30);
@@ -23,7 +22,7 @@ public final class ImageRegistry implements AutoCloseable {
     this.process = process;
   }
 
-  /// Starts it, empty; returns when it answers.
+  /// Starts an empty registry and waits until it is ready.
   public static ImageRegistry start(Path program, Path folder) throws IOException {
     Files.createDirectories(folder);
     Path config =
@@ -62,7 +61,7 @@ public final class ImageRegistry implements AutoCloseable {
       URI uri = URI.create("http://" + ADDRESS + "/v2/");
       return ((HttpURLConnection) uri.toURL().openConnection()).getResponseCode() == 200;
     } catch (IOException e) {
-      return false; // not there yet
+      return false; // not listening yet
     }
   }
 }

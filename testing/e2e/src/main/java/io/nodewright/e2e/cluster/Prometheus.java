@@ -33,7 +33,7 @@ public final class Prometheus implements AutoCloseable {
     this.process = process;
   }
 
-  /// Starts it; returns when it answers.
+  /// Starts Prometheus and waits until it is ready.
   static Prometheus start(
       Path program, Path folder, List<String> targets, String token, String rules)
       throws IOException {
@@ -76,14 +76,14 @@ public final class Prometheus implements AutoCloseable {
     return prometheus;
   }
 
-  /// How many series a query finds now.
+  /// The number of series that an instant query returns.
   ///
-  /// @throws IOException when the query is refused
+  /// @throws IOException if the query is rejected
   public int found(String query) throws IOException {
     return result(query).size();
   }
 
-  /// The names of alerts that have fired since it was started.
+  /// The names of the alerts that fired in the last hour.
   public SortedSet<String> fired() throws IOException {
     SortedSet<String> names = new TreeSet<>();
     result("max by (alertname) (max_over_time(ALERTS{alertstate=\"firing\"}[1h]))")
@@ -111,7 +111,7 @@ public final class Prometheus implements AutoCloseable {
     try {
       return get("/-/ready").statusCode() == 200;
     } catch (IOException e) {
-      return false; // not there yet
+      return false; // not listening yet
     }
   }
 

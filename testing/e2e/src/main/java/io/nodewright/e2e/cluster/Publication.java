@@ -28,7 +28,7 @@ public final class Publication {
             + "/bin/cosign";
   }
 
-  /// Returns the release, with the chart in the registry.
+  /// Publishes and verifies the release. The result installs the chart from the registry.
   public static Distribution publish(Path project, Path folder) throws IOException {
     return new Publication(project, folder).publish();
   }

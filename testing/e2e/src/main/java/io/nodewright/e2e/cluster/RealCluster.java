@@ -30,7 +30,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// The cluster of one run. Closing it ends all that it started.
+/// A local cluster with a real control plane, real kubelets and a registry. Closing it stops them
+/// all.
 public final class RealCluster implements AutoCloseable {
   private static final Duration READY_WITHIN = Duration.ofMinutes(2);
   private static final Duration NODE_GRACE = Duration.ofSeconds(20);
@@ -54,7 +55,7 @@ public final class RealCluster implements AutoCloseable {
             true,
             true,
             new Reach(Addresses.HERE, Addresses.SERVICES));
-    // Also when the run is broken off.
+    // Clean up on Ctrl-C too.
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::end));
     started.push(Bridge.up());
     try {
@@ -71,9 +72,10 @@ public final class RealCluster implements AutoCloseable {
     }
   }
 
-  /// The programs that a cluster is made of; built where they are missing, which takes minutes.
+  /// Returns the directory of the cluster's binaries. Builds any that are missing, which takes
+  /// minutes.
   ///
-  /// @param prometheus whether one is to scrape it
+  /// @param prometheus whether to include Prometheus
   public static Path programs(boolean prometheus) throws IOException {
     List<KubeProgram> all = new ArrayList<>(KubeProgram.ALL);
     all.addAll(
@@ -91,7 +93,7 @@ public final class RealCluster implements AutoCloseable {
 
   /// Starts a control plane and a registry.
   ///
-  /// @param folder for all that it has; emptied first
+  /// @param folder the working directory; emptied first
   public static RealCluster start(Path folder, Path binaries) throws IOException {
     Leftovers.unmount(folder);
     Folders.remove(folder);
@@ -108,10 +110,10 @@ public final class RealCluster implements AutoCloseable {
     return cluster;
   }
 
-  /// Adds `count` nodes and returns when they are ready.
+  /// Adds `count` nodes and waits until they are ready.
   ///
-  /// @param project the project's folder, which has the nodes' scripts
-  /// @param keep where their root is kept from one run to the next
+  /// @param project the project directory, which contains the nodes' scripts
+  /// @param keep the directory that caches the nodes' root file system between runs
   public void addNodes(int count, Path project, Path keep, TestImages images) throws IOException {
     RealNode.Kind kind =
         new RealNode.Kind(
@@ -130,27 +132,25 @@ public final class RealCluster implements AutoCloseable {
     until(count + " nodes are ready", READY_WITHIN, () -> readyNodes() == count);
   }
 
-  /// Its nodes.
   public List<RealNode> nodes() {
     return List.copyOf(nodes);
   }
 
-  /// A client that is the administrator.
+  /// A client with cluster-admin permissions.
   public KubernetesClient client() {
     return client;
   }
 
-  /// Helm for this cluster.
   public Helm helm() {
     return new Helm(
         binaries.resolve(KubeProgram.HELM.name()), plane.kubeconfig(), folder.resolve("helm"));
   }
 
-  /// Starts a Prometheus for this cluster.
+  /// Starts a Prometheus server that stops with the cluster.
   ///
-  /// @param targets addresses of what it scrapes
-  /// @param token its account's
-  /// @param rules the file of its rules
+  /// @param targets the `host:port` addresses to scrape
+  /// @param token the bearer token for scraping
+  /// @param rules the content of the rules file
   public Prometheus prometheus(List<String> targets, String token, String rules)
       throws IOException {
     Prometheus prometheus =
@@ -164,7 +164,6 @@ public final class RealCluster implements AutoCloseable {
     return prometheus;
   }
 
-  /// Where kubectl is.
   public Path kubectl() {
     return binaries.resolve("kubectl");
   }
@@ -174,24 +173,24 @@ public final class RealCluster implements AutoCloseable {
     return plane.kubeconfig();
   }
 
-  /// Each answered request, a JSON object a line.
+  /// The API server's audit log, with one JSON object per line.
   public Path auditLog() {
     return settings.auditLog();
   }
 
-  /// Where all of it lies.
+  /// The cluster's working directory.
   public Path folder() {
     return folder;
   }
 
-  /// Creates the objects of `yaml`, or changes those that are there.
+  /// Applies the manifests with server-side apply.
   public void apply(String yaml) {
     client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8))).serverSideApply();
   }
 
-  /// Waits until `holds`; an API server that does not answer, or nodes that do not, count as no.
+  /// Waits for a condition. A failed API request counts as false.
   ///
-  /// @throws IllegalStateException when it does not within `bound`
+  /// @throws IllegalStateException if `bound` expires first
   public void until(String what, Duration bound, BooleanSupplier holds) {
     Await.until(
         what,
@@ -248,8 +247,8 @@ public final class RealCluster implements AutoCloseable {
                     condition.getType().equals("Ready") && condition.getStatus().equals("True"));
   }
 
-  /// Pushes what a run needs: both built images under `tags`, the sample packages, the image of the
-  /// chart's hooks, and a workload.
+  /// Pushes the images that the tests need: the operator and agent under each of `tags`, the test
+  /// packages, kubectl for the chart's hooks, and a shell image.
   public void push(
       ImageLayout operator, ImageLayout agent, List<String> tags, Path project, TestImages images)
       throws IOException {

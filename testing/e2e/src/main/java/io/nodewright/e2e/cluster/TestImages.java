@@ -20,12 +20,12 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Images that a run needs beside the built ones: all stand on the agent image's Debian layer.
+/// Builds and pushes auxiliary test images, all based on the agent image's Debian layer.
 public final class TestImages {
-  /// What holds a Pod's namespaces; never pulled.
+  /// The pod sandbox (pause) image. It is preloaded on the nodes, never pulled.
   public static final String PAUSE = "nodewright.local/pause:1";
 
-  /// A base for packages: a shell and what comes with it.
+  /// The name of a base image for packages, with a shell and core utilities.
   public static final String SHELL = "shell";
 
   private static final Registry REGISTRY = Registry.parse(ImageRegistry.ADDRESS + "/e2e", true);
@@ -34,8 +34,7 @@ public final class TestImages {
   private final Path folder;
   private final PackedLayer ground;
 
-  /// @param folder where they are made
-  /// @param agent the agent's image
+  /// @param folder the directory in which to build the images
   public TestImages(Path folder, ImageLayout agent) throws IOException {
     this.folder = Files.createDirectories(folder);
     Descriptor lowest = agent.layers().getFirst();
@@ -52,7 +51,7 @@ public final class TestImages {
     }
   }
 
-  /// The name under which nodes pull image `name`.
+  /// The full reference under which nodes pull image `name`.
   public static String reference(String name, String tag) {
     return REGISTRY.reference(name, tag);
   }
@@ -62,7 +61,7 @@ public final class TestImages {
     return REGISTRY.host() + "/" + REGISTRY.repository(name);
   }
 
-  /// The archive of [#PAUSE].
+  /// Builds [#PAUSE] as a tar archive.
   public Path pauseArchive() throws IOException {
     ImageLayout layout = write(PAUSE, List.of("/usr/bin/sleep", "infinity"), List.of(ground));
     Path archive = folder.resolve("pause.tar");
@@ -76,17 +75,16 @@ public final class TestImages {
     push(write(name, List.of("/usr/bin/sleep", "infinity"), List.of(ground)), SHELL, "1");
   }
 
-  /// Pushes a built image.
   public static void push(ImageLayout image, String name, String tag) throws IOException {
     new Push(REGISTRY, name, Credentials.NONE).images(List.of(image), tag);
   }
 
-  /// Pushes a package: the content of `source` at `/skyhook-package`.
+  /// Pushes a package image, with the content of `source` at `/skyhook-package`.
   public void pushPackage(String name, String tag, Path source) throws IOException {
     pushFiles(name, tag, source, "skyhook-package");
   }
 
-  /// Pushes the Debian layer with `source`, a file or a folder, at `path`; it runs `sleep`.
+  /// Pushes an image that adds a file or directory at `path` to the Debian layer, and runs `sleep`.
   public void pushFiles(String name, String tag, Path source, String path) throws IOException {
     Path root = Files.createDirectories(folder.resolve(name + "-root"));
     Path target = root.resolve(path);

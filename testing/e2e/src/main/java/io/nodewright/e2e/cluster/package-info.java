@@ -1,5 +1,5 @@
-/// A cluster of real nodes with a registry of its own, and what is put into both: the built images,
-/// images for tests made from them, and the chart.
+/// A local cluster of real nodes with its own registry, and the images, chart and plugin that the
+/// tests use with it.
 @NullMarked
 package io.nodewright.e2e.cluster;
 

@@ -4,15 +4,15 @@ import io.nodewright.images.process.ChildProcess;
 import java.io.IOException;
 import java.util.List;
 
-/// The network that joins nodes and this computer. What has no better route there is unreachable,
-/// so that nothing meant for a Pod leaves this computer.
+/// The Linux bridge that connects the nodes to this machine. An `unreachable` route covers the rest
+/// of the cluster's range, so that no pod traffic leaves this machine.
 public final class Bridge implements AutoCloseable {
-  /// The bridge's name, from which those of cables and cgroups are made.
+  /// The bridge's name, which also prefixes the names of veth devices and cgroups.
   public static final String NAME = "nwe2e";
 
   private Bridge() {}
 
-  /// Puts it up; one that is left over goes first.
+  /// Creates the bridge, replacing any that an earlier run left.
   public static Bridge up() throws IOException {
     Bridge bridge = new Bridge();
     bridge.close();
@@ -37,7 +37,7 @@ public final class Bridge implements AutoCloseable {
     try {
       ip(words);
     } catch (IOException _) {
-      // it was not there
+      // It did not exist.
     }
   }
 }

@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What a run that was killed has left behind.
+/// Cleans up the mounts of a test run that was killed.
 public final class Leftovers {
   private Leftovers() {}
 
-  /// Takes off all that is mounted below `folder`, the last mounted first.
+  /// Unmounts everything below `folder`, in reverse mount order.
   public static void unmount(Path folder) throws IOException {
     List<String> mounted =
         Files.readAllLines(Path.of("/proc/self/mounts")).stream()

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The settings of a node's three services.
+/// Writes the configuration of a node's containerd, CNI, kubelet and kube-proxy.
 final class NodeFiles {
   private NodeFiles() {}
 
-  /// Writes them into `etc`.
+  /// Writes the files into `etc`.
   ///
-  /// @param registry the registry's address, which is spoken to without TLS
-  /// @param pause the name of the image that holds a Pod's namespaces
+  /// @param registry the address of a plain HTTP registry
+  /// @param pause the name of the pod sandbox image
   static void write(Path etc, int number, String registry, String pause) throws IOException {
     Path registries = Files.createDirectories(etc.resolve("certs.d").resolve(registry));
     Files.writeString(
@@ -31,8 +31,8 @@ final class NodeFiles {
     Files.writeString(etc.resolve("kube-proxy.yaml"), proxy());
   }
 
-  /// Root may lack CAP_SYS_RESOURCE here: nobody can then lower an OOM score, so nobody asks for
-  /// it.
+  /// Sets `restrict_oom_score_adj`, because lowering an OOM score needs `CAP_SYS_RESOURCE`, which
+  /// root may lack here.
   private static String containerd(String pause) {
     return """
     version = 2
@@ -56,7 +56,7 @@ final class NodeFiles {
         .formatted(pause);
   }
 
-  /// Pods' addresses are kept in /run: a reboot frees them.
+  /// Stores pod IP allocations in `/run`, so that a reboot frees them.
   private static String network(int number) {
     return """
     {
@@ -77,7 +77,7 @@ final class NodeFiles {
         .formatted(Addresses.pods(number));
   }
 
-  /// The kubelet frees no disk space by itself: a run is short.
+  /// Disables image garbage collection and disk eviction, which a short run does not need.
   private static String kubelet() {
     return """
     apiVersion: kubelet.config.k8s.io/v1beta1

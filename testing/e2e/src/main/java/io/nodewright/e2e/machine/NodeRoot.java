@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/// What all nodes have as their root, under what each writes: Debian packages with a container
-/// runtime among them. Made once and kept.
+/// The read-only root file system that all nodes share below their own overlays. It is built from
+/// Debian packages, including containerd, and cached.
 public final class NodeRoot {
   private static final List<String> PACKAGES =
       List.of(
@@ -39,7 +39,7 @@ public final class NodeRoot {
           "sed",
           "util-linux");
 
-  /// What Debian would choose when it configures the package.
+  /// The symlinks that Debian's `update-alternatives` would create for iptables.
   private static final List<String> FIREWALL =
       List.of(
           "iptables",
@@ -51,7 +51,7 @@ public final class NodeRoot {
 
   private NodeRoot() {}
 
-  /// The folder; `keep` has it from one run to the next.
+  /// Returns the root directory, building it in the cache directory `keep` if necessary.
   public static Path in(Path keep) throws IOException {
     List<DebianPackage> packages = new DebianPackages(keep.resolve("debian")).fetch(PACKAGES);
     StringBuilder all = new StringBuilder();

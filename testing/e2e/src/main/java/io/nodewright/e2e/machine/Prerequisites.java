@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Whether real nodes can run here.
+/// Checks whether this machine can run the test nodes.
 public final class Prerequisites {
   private static final List<String> PROGRAMS =
       List.of(
@@ -24,7 +24,7 @@ public final class Prerequisites {
 
   private Prerequisites() {}
 
-  /// What is missing, each with what to do; empty when nothing is.
+  /// Describes each missing prerequisite; empty if all are met.
   public static List<String> missing() {
     List<String> missing = new ArrayList<>();
     if (!System.getProperty("user.name").equals("root")) {

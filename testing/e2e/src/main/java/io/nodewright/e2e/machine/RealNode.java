@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// One node: a host with kubelet, containerd and kube-proxy, in namespaces of this computer.
+/// A node with a real kubelet, containerd and kube-proxy, running in Linux namespaces on this
+/// machine.
 public final class RealNode implements AutoCloseable {
   private static final int OFF_WITHIN_SECONDS = 30;
 
@@ -29,15 +30,14 @@ public final class RealNode implements AutoCloseable {
     this.power = power;
   }
 
-  /// What all nodes of a cluster have in common.
+  /// The settings that all nodes of a cluster share.
   ///
-  /// @param scripts the folder with `power` and `init`
-  /// @param root the Debian root under each node's disk
-  /// @param binaries the folder with kubelet and kube-proxy
-  /// @param pauseArchive the image that holds a Pod's namespaces, as an archive
-  /// @param pauseImage its name
-  /// @param registry the registry's address
-  /// @param count how many nodes there are
+  /// @param scripts the directory with the `power` and `init` scripts
+  /// @param root the lower layer of each node's root file system
+  /// @param binaries the directory with kubelet and kube-proxy
+  /// @param pauseArchive a tar archive of the pod sandbox image
+  /// @param pauseImage that image's name
+  /// @param count the number of nodes
   public record Kind(
       Path scripts,
       Path root,
@@ -47,9 +47,9 @@ public final class RealNode implements AutoCloseable {
       String registry,
       int count) {}
 
-  /// Switches node `number` on; it is there long before it is ready.
+  /// Starts a node without waiting for it to become ready.
   ///
-  /// @param folder the node's own, which must not exist
+  /// @param folder the node's directory, which must not exist yet
   public static RealNode start(int number, Path folder, Kind kind, ControlPlane plane)
       throws IOException {
     String name = "node" + number;
@@ -93,32 +93,35 @@ public final class RealNode implements AutoCloseable {
     return new RealNode(name, folder, kind.root(), LinkedProcesses.start(builder));
   }
 
-  /// Its name in the cluster.
   public String name() {
     return name;
   }
 
-  /// Whether it has power.
+  /// Whether the `power` script, which boots and reboots the node, is still running.
   public boolean alive() {
     return power.isAlive();
   }
 
-  /// What it and its three services said, a file each.
+  /// The directory with the logs of the node and its services.
   public Path logs() {
     return folder.resolve("log");
   }
 
-  /// The boot id of its present boot.
+  /// The node's current boot ID.
   public String bootId() throws IOException {
     return Files.readString(folder.resolve("boot_id")).strip();
   }
 
-  /// What the node has written at `path` of its root; an absolute path without a leading slash.
+  /// A file in the writable layer of the node's root.
+  ///
+  /// @param path relative to the node's `/`
   public Path written(String path) {
     return folder.resolve("disk/upper").resolve(path);
   }
 
-  /// What was at `path` when the node was made; an absolute path without a leading slash.
+  /// A file in the read-only layer of the node's root.
+  ///
+  /// @param path relative to the node's `/`
   public Path original(String path) {
     return root.resolve(path);
   }

@@ -1,6 +1,6 @@
-/// Real nodes on this computer: a Debian root, a network of their own, and for each node a process
-/// that boots it (`testing/e2e/node/power` and `testing/e2e/node/init`). Nothing of a node outlives
-/// that process.
+/// Runs real Kubernetes nodes on this machine. Each has a Debian root, its own namespaces and a
+/// supervisor process that boots it (`testing/e2e/node/power`, which runs `init`). Nothing in a
+/// node outlives that process.
 @NullMarked
 package io.nodewright.e2e.machine;
 

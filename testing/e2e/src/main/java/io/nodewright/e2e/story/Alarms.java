@@ -20,14 +20,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/// A real Prometheus looks at the operators, with the chart's alerts and the queries of its
-/// dashboard: each query finds something, and each alert fires in the situation that it is for.
-/// Only the times that alerts wait are shortened.
+/// Tests the chart's alerts and dashboard with a real Prometheus. Every alert must fire when
+/// provoked, and every dashboard query must return series. Only the alerts' durations are
+/// shortened.
 ///
-/// @param cluster where
-/// @param install the chart
-/// @param chart the chart's folder
-/// @param token of an account that may read metrics
+/// @param chart the chart's directory
+/// @param token a ServiceAccount token that may read the metrics
 public record Alarms(RealCluster cluster, Install install, Path chart, String token) {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final String PREFIX = "nodewright.nvidia.com/";
@@ -35,9 +33,10 @@ public record Alarms(RealCluster cluster, Install install, Path chart, String to
       "{\"metadata\":{\"annotations\":{\"%snodeState_alarm-unreadable\":%s}}}";
   private static final String DOWN = "NodeWrightOperatorDown";
 
-  /// A package that fails under a policy that stops at once (on all nodes: past the half of them
-  /// nothing stops), a NodeWright whose only node is ignored, a record that cannot be read, and a
-  /// step that hangs.
+  /// Resources that provoke the alerts: a failing package under a policy that stops at the first
+  /// failure, a NodeWright whose only node is ignored, one with an unreadable state annotation, and
+  /// a step that hangs. The failing package selects all nodes, because the failure threshold no
+  /// longer applies once half of them are processed.
   private static final String SITUATIONS =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
@@ -82,9 +81,9 @@ public record Alarms(RealCluster cluster, Install install, Path chart, String to
           trouble: {version: 1.0.0, image: IMAGE, configMap: {kind: hangs}}
       """;
 
-  /// Looks, and puts right what it disturbed.
+  /// Provokes the alerts, checks them and cleans up.
   ///
-  /// @return what was seen, in a sentence
+  /// @return a one-line summary
   public String run() throws IOException {
     SortedSet<String> alerts = new TreeSet<>();
     rules().at("/groups/0/rules").forEach(rule -> alerts.add(rule.path("alert").asString("")));
@@ -97,7 +96,7 @@ public record Alarms(RealCluster cluster, Install install, Path chart, String to
       first.remove(DOWN);
       awaitFired(prometheus, first);
       queries = dashboard(prometheus);
-      // It has fired before the first scrape, too: only what fires from now on counts.
+      // This alert also fired before the first scrape, so check its current state instead.
       scale(0);
       cluster.until(DOWN + " fires", PATIENCE, () -> fires(prometheus));
       scale(targets.size());
@@ -129,7 +128,7 @@ public record Alarms(RealCluster cluster, Install install, Path chart, String to
         () -> Collections.disjoint(all.names(), ours));
   }
 
-  /// Names no version: kubelets write their nodes all the time.
+  /// Patches without a resourceVersion, because kubelets update their Nodes constantly.
   private void patch(int number, String merged) {
     cluster
         .client()
@@ -188,7 +187,7 @@ public record Alarms(RealCluster cluster, Install install, Path chart, String to
     }
   }
 
-  /// Each query of the dashboard finds something, with all values of its variables.
+  /// Checks that every dashboard query returns series, and returns the number of queries.
   private int dashboard(Prometheus prometheus) throws IOException {
     JsonNode dashboard =
         new JsonMapper().readTree(Files.readString(chart.resolve("files/dashboard.json")));
@@ -212,7 +211,7 @@ public record Alarms(RealCluster cluster, Install install, Path chart, String to
     return new YAMLMapper().readTree(Files.readString(chart.resolve("files/alerts.yaml")));
   }
 
-  /// The chart's rules: they wait for seconds in the place of minutes and hours.
+  /// The chart's alert rules, with their durations shortened to seconds.
   private String quickened() throws IOException {
     return Files.readString(chart.resolve("files/alerts.yaml"))
         .replaceAll("for: \\d+[mh]", "for: 3s")

@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What one user has asked of the API server.
+/// One user's requests in the API server's audit log.
 ///
-/// @param used all that was allowed
-/// @param refused requests that were not, as method and path
+/// @param used the permissions that allowed requests exercised
+/// @param refused the forbidden requests, as verb and URI
 public record AuditLog(SortedSet<Grant> used, List<String> refused) {
   private static final JsonMapper JSON = new JsonMapper();
   private static final int FORBIDDEN = 403;

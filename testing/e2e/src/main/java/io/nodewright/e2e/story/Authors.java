@@ -15,12 +15,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What an author does: all sample packages are built by `kubectl nodewright package build` on a
-/// base that the registry has, pushed by `package push`, rolled out on a node and uninstalled.
+/// Tests a package author's workflow: builds every sample package with `kubectl nodewright package
+/// build`, pushes it, installs it on a node and uninstalls it.
 ///
-/// @param cluster where
-/// @param samples the project's folder of samples
-/// @param plugin the author's program
+/// @param samples the project's `samples` directory
 public record Authors(RealCluster cluster, Path samples, Plugin plugin) {
   private static final String NAME = "every-sample";
   private static final String LOCAL = "nodewright.local/";
@@ -36,7 +34,7 @@ public record Authors(RealCluster cluster, Path samples, Plugin plugin) {
           "sysctl-lite",
           "systemd-dropin");
 
-  /// What the packages lay on a host.
+  /// The files that the packages install on a host.
   private static final SortedSet<String> LAID =
       new TreeSet<>(
           List.of(
@@ -50,9 +48,7 @@ public record Authors(RealCluster cluster, Path samples, Plugin plugin) {
               "usr/local/sbin/nodewright-host-facts",
               "usr/local/sbin/nodewright-nightly"));
 
-  /// Does all of it.
-  ///
-  /// @return what was seen, in a sentence
+  /// Runs the scenario and returns a one-line summary.
   public String run() throws IOException {
     for (String name : PACKAGES) {
       publish(name);

@@ -7,14 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The sample NodeWright with its three packages, and what it leaves on the hosts.
+/// Rolls out the three-package sample NodeWright, and checks the files that it writes.
 ///
-/// @param cluster where
-/// @param samples the project's folder of samples
+/// @param samples the project's `samples` directory
 public record Basics(RealCluster cluster, Path samples) {
   private static final String LOCAL = "nodewright.local/";
 
-  /// Rolls it out on all nodes.
   public void rollOut() throws IOException {
     NodeWrights all = new NodeWrights(cluster);
     all.apply(

@@ -22,19 +22,16 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// What people change while a rollout is under way: a ConfigMap that came back from a backup, a
-/// running Job that is deleted, new config, a package that is taken out, a certificate that is
-/// spoiled. The operator puts each right with a grant that nothing else needs.
-///
-/// @param cluster where
+/// Makes manual changes during a rollout: restores a ConfigMap from a backup, deletes a running
+/// Job, changes config, removes a package and corrupts the webhook certificate. Each exercises an
+/// RBAC permission that no other scenario needs.
 public record ByHand(RealCluster cluster) {
   private static final String NAME = "by-hand";
   private static final String PREFIX = "nodewright.nvidia.com/";
   private static final String SECRET = "webhook-cert";
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /// Three packages on one node: `word` can be read on the host, `idle` does nothing, `slow` runs
-  /// for as long as its config says so.
+  /// Two packages on one node: `word` writes its message to the host, and `slow` hangs.
   private static final String PACKAGES =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
@@ -50,9 +47,7 @@ public record ByHand(RealCluster cluster) {
   private static final String IDLE =
       "    idle: {version: 1.0.0, image: TROUBLE, configMap: {kind: none}}\n";
 
-  /// Does all of it, and deletes the NodeWright.
-  ///
-  /// @return what was seen, in a sentence
+  /// Runs the scenario, deletes its NodeWright and returns a one-line summary.
   public String run() throws IOException {
     NodeWrights all = new NodeWrights(cluster);
     RealNode node = cluster.nodes().getFirst();
@@ -72,7 +67,7 @@ public record ByHand(RealCluster cluster) {
         + " a certificate made anew";
   }
 
-  /// The ConfigMap of `idle`, as a backup brings it back: all but its owner, and with older data.
+  /// Creates the ConfigMap of the `idle` package as a restored backup: with old data and no owner.
   private void restore() {
     maps()
         .resource(
@@ -98,8 +93,8 @@ public record ByHand(RealCluster cluster) {
         && map.getData().equals(Map.of("kind", "none"));
   }
 
-  /// The operator asks whether a running Job that it no longer sees is really gone, and runs its
-  /// stage again.
+  /// When a running Job disappears from its cache, the operator confirms that with a live read and
+  /// reruns the stage.
   private void deletedJob() {
     await("the Job of slow runs", () -> !slowJobs().isEmpty());
     String uid = slowJobs().getFirst().getMetadata().getUid();
@@ -123,7 +118,7 @@ public record ByHand(RealCluster cluster) {
         .toList();
   }
 
-  /// API servers go on calling the webhooks while the new certificate comes.
+  /// Empties the webhook certificate and waits for the operator to issue a new one.
   private void certificate() {
     cluster
         .client()

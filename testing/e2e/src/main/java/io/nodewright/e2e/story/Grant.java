@@ -1,10 +1,9 @@
 package io.nodewright.e2e.story;
 
-/// One verb on one resource.
+/// One RBAC permission: a verb on a resource.
 ///
-/// @param group the API group; empty for the core
-/// @param resource with a subresource after a slash where there is one
-/// @param verb in lower case
+/// @param group the API group; empty for the core group
+/// @param resource may include a subresource, as in `nodes/status`
 public record Grant(String group, String resource, String verb) implements Comparable<Grant> {
   @Override
   public int compareTo(Grant other) {

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Where a node's `/etc` and `/usr` are not what they were when it was made.
+/// The files in a node's `/etc` and `/usr` that differ from its original root file system.
 ///
-/// @param digests of each file that came or was changed, by its path without a leading slash; for
-///   one that went, and for links and the like, a word
+/// @param digests by path relative to `/`: a file's digest, or a description of a symlink or
+///   deleted file
 record HostTree(SortedMap<String, String> digests) {
   private static final List<String> LOOKED_AT = List.of("etc", "usr");
 
@@ -47,7 +47,7 @@ record HostTree(SortedMap<String, String> digests) {
     return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /// A disk notes with a device that a file went.
+  /// overlayfs records a deleted file as a character device, which yields "no file" here.
   private static String content(Path file) throws IOException {
     if (Files.isSymbolicLink(file)) {
       return "link to " + Files.readSymbolicLink(file);
@@ -55,7 +55,7 @@ record HostTree(SortedMap<String, String> digests) {
     return Files.isRegularFile(file) ? Packing.digest(file) : "no file";
   }
 
-  /// The files that are in one of both only, or not alike.
+  /// The paths that are in only one snapshot or differ between the two.
   SortedSet<String> differsFrom(HostTree other) {
     SortedSet<String> paths = new TreeSet<>(digests.keySet());
     paths.addAll(other.digests.keySet());

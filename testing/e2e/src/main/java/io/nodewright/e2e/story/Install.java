@@ -9,18 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The chart, installed with Helm.
-///
-/// @param cluster where
-/// @param release has the chart
+/// Installs, upgrades and uninstalls the chart with Helm.
 public record Install(RealCluster cluster, Distribution release) {
   /// The release's namespace.
   public static final String NAMESPACE = "nodewright";
 
-  /// The operator's Deployment and account.
+  /// The name of the operator's Deployment and ServiceAccount.
   public static final String MANAGER = "nodewright-controller-manager";
 
-  /// Installs it and returns when its pods are ready.
+  /// Installs the chart and waits until its pods are ready.
   public void install(String tag) throws IOException {
     List<String> words =
         new ArrayList<>(List.of("install", "nodewright", "--create-namespace", "--wait"));
@@ -44,14 +41,14 @@ public record Install(RealCluster cluster, Distribution release) {
                     .build());
   }
 
-  /// Changes it to images of another tag and returns when the new pods are ready.
+  /// Upgrades to images with another tag and waits until the new pods are ready.
   public void upgrade(String tag) throws IOException {
     List<String> all = new ArrayList<>(values());
     all.addAll(images(tag));
     upgrade(all);
   }
 
-  /// Sets the number of replicas, with the PodDisruptionBudget that the manual gives for it.
+  /// Sets the number of replicas, with the matching PodDisruptionBudget from the documentation.
   public void scale(int replicas) throws IOException {
     upgrade(
         List.of(
@@ -68,7 +65,6 @@ public record Install(RealCluster cluster, Distribution release) {
     cluster.helm().run(words);
   }
 
-  /// Uninstalls it.
   public void uninstall() throws IOException {
     cluster
         .helm()
@@ -76,7 +72,7 @@ public record Install(RealCluster cluster, Distribution release) {
             List.of("uninstall", "nodewright", "--namespace", NAMESPACE, "--wait", "--timeout=5m"));
   }
 
-  /// The operator's pods, but for those that are on their way out.
+  /// The operator's pods, except terminating ones.
   public List<Pod> pods() {
     return cluster
         .client()
@@ -104,7 +100,7 @@ public record Install(RealCluster cluster, Distribution release) {
         "--timeout=5m",
         "--set=webhook.removalImage=" + TestImages.repository("kubectl"),
         "--set-string=webhook.removalTag=1",
-        // Three nodes on one small computer: what a container gets that asks for nothing.
+        // Keep resource requests small, because all nodes share one machine.
         "--set=limitRange.defaultRequest.cpu=10m",
         "--set=limitRange.defaultRequest.memory=32Mi",
         "--set=controllerManager.manager.resources.limits.memory=512Mi",

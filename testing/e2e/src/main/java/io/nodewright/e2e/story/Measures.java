@@ -9,16 +9,13 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What containers cost, as kubelets and the operator itself say.
-///
-/// @param cluster where
-/// @param install the chart
+/// Reports the startup time and memory of the operator's pods, from their logs and kubelet stats.
 public record Measures(RealCluster cluster, Install install) {
   private static final JsonMapper JSON = new JsonMapper();
   private static final Pattern READY = Pattern.compile("\"msg\":\"ready\",\"ms\":(\\d+)");
   private static final long MEBIBYTE = 1 << 20;
 
-  /// A line for each pod of the operator.
+  /// One line per operator pod.
   public List<String> operators() {
     List<String> lines = new ArrayList<>();
     for (Pod pod : install.pods()) {

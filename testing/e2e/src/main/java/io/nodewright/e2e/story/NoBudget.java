@@ -11,14 +11,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Reboots every node at once, so that the operator has nowhere to go.
+/// Reboots every node at once, which leaves no schedulable node for the operator.
 public record NoBudget(RealCluster cluster, Install install) {
   private static final String FALLBACK = "nodewright.nvidia.com/operator-fallback";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  /// Returns what was seen, in a sentence.
+  /// Runs the scenario and returns a one-line summary.
   public String run() throws IOException {
-    // An earlier part's workload has a budget, which could not be kept with every node cordoned.
+    // Remove an earlier scenario's workload, whose PodDisruptionBudget would block these drains.
     cluster.client().policy().v1().podDisruptionBudget().inNamespace("default").delete();
     cluster.client().apps().deployments().inNamespace("default").delete();
     reboot("two-replicas", () -> {});
@@ -62,7 +62,7 @@ public record NoBudget(RealCluster cluster, Install install) {
                                 && !pod.getMetadata().getLabels().containsKey(FALLBACK)));
   }
 
-  /// A graceful node shutdown ends pods permanently, and their replacements cannot be scheduled.
+  /// Deletes the operator's pods while all nodes are cordoned, as a graceful node shutdown would.
   private void loseReplicas() {
     cluster.until(
         "every node is cordoned, and one has the fallback label",

@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The NodeWrights of a cluster, as a user sees them.
-///
-/// @param cluster whose
+/// Reads and writes the test cluster's NodeWrights.
 public record NodeWrights(RealCluster cluster) {
   private static final Duration ROLLOUT = Duration.ofMinutes(8);
 
@@ -23,12 +21,10 @@ public record NodeWrights(RealCluster cluster) {
           .withNamespaced(false)
           .build();
 
-  /// Writes one; the webhooks must take it.
   public void apply(String yaml) {
     cluster.apply(yaml);
   }
 
-  /// Deletes one.
   public void delete(String name) {
     cluster.client().genericKubernetesResources(KIND).withName(name).delete();
   }
@@ -41,7 +37,7 @@ public record NodeWrights(RealCluster cluster) {
         () -> status(name).equals("complete"));
   }
 
-  /// Waits until it is complete on at least `count` nodes and not on all.
+  /// Waits until the NodeWright is complete on at least `count` nodes.
   public void awaitSome(String name, int count) {
     cluster.until(
         "NodeWright %s is complete on %d nodes".formatted(name, count),
@@ -49,12 +45,11 @@ public record NodeWrights(RealCluster cluster) {
         () -> completeNodes(name) >= count);
   }
 
-  /// On how many nodes it is complete.
+  /// The number of nodes on which the NodeWright is complete.
   public long completeNodes(String name) {
     return nodeStatuses(name).values().stream().filter("complete"::equals).count();
   }
 
-  /// How many there are.
   public int count() {
     return cluster.client().genericKubernetesResources(KIND).list().getItems().size();
   }
@@ -78,7 +73,6 @@ public record NodeWrights(RealCluster cluster) {
     return value == null ? "" : value.toString();
   }
 
-  /// The names of all.
   public List<String> names() {
     return cluster.client().genericKubernetesResources(KIND).list().getItems().stream()
         .map(one -> one.getMetadata().getName())

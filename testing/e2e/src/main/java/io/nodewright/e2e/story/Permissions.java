@@ -11,27 +11,26 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What the operator may do, against what it did: nothing refused, and nothing granted in vain but
-/// what is on a list that says why.
+/// Compares the operator's RBAC permissions with the audit log. No request may be forbidden, and
+/// every permission must be used unless it is exempt.
 ///
-/// @param cluster where
-/// @param excused the file with grants that no run uses, one a line before a `#` and its reason
+/// @param excused the file of exempt permissions, one per line, each followed by `#` and a reason
 public record Permissions(RealCluster cluster, Path excused) {
   private static final String USER =
       "system:serviceaccount:" + Install.NAMESPACE + ":" + Install.MANAGER;
 
-  /// Looks for refusals; before the uninstall, which takes the roles away under the operator's
-  /// feet.
+  /// Fails if any request was forbidden. Call it before the uninstall, which deletes the roles
+  /// while the operator is still running.
   public void nothingRefused() throws IOException {
     List<String> refused = AuditLog.of(cluster.auditLog(), USER).refused();
     Wrong.unless(
         refused.isEmpty(), "the API server refused the operator: " + String.join("; ", refused));
   }
 
-  /// Compares what was used, the uninstall included, with what was granted.
+  /// Checks that every granted permission was used, including during the uninstall.
   ///
-  /// @param granted what [#granted] gave before the uninstall
-  /// @return what was seen, in a sentence
+  /// @param granted the result of [#granted] from before the uninstall
+  /// @return a one-line summary
   public String check(SortedSet<Grant> granted) throws IOException {
     AuditLog log = AuditLog.of(cluster.auditLog(), USER);
     SortedSet<String> all = names(granted);
@@ -47,7 +46,7 @@ public record Permissions(RealCluster cluster, Path excused) {
         .formatted(all.size() - unused.size(), all.size(), unused.size());
   }
 
-  /// What `kubectl auth can-i --list` says of the operator's account.
+  /// The output of `kubectl auth can-i --list` for the operator's ServiceAccount.
   public String list() throws IOException {
     return new ChildProcess(
             List.of(
@@ -62,7 +61,7 @@ public record Permissions(RealCluster cluster, Path excused) {
         .run();
   }
 
-  /// All that the chart's roles grant the operator now.
+  /// The permissions that the chart's roles currently grant to the operator.
   public SortedSet<Grant> granted() {
     List<PolicyRule> rules = new ArrayList<>();
     var rbac = cluster.client().rbac();

@@ -9,14 +9,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A package that asks for a reboot, one node after the other, under a workload. The nodes that the
-/// operator runs on are drained and rebooted like all others.
-///
-/// @param cluster where
+/// Reboots the nodes one at a time while a workload with a PodDisruptionBudget runs. The operator's
+/// own nodes are drained and rebooted too.
 public record Reboots(RealCluster cluster) {
-  /// Rolls it out.
-  ///
-  /// @return what was seen, in a sentence
+  /// Runs the scenario and returns a one-line summary.
   public String rollOut() throws IOException {
     Map<String, String> before = bootIds();
     int least;

@@ -5,16 +5,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/// The uninstall of the chart, with all NodeWrights still there.
-///
-/// @param cluster where
-/// @param install the chart
+/// Uninstalls the chart while NodeWrights still exist, and checks what is left.
 public record Removal(RealCluster cluster, Install install) {
   private static final Duration GONE_WITHIN = Duration.ofMinutes(1);
 
-  /// Uninstalls.
-  ///
-  /// @return what was seen, in a sentence
+  /// Runs the scenario and returns a one-line summary.
   public String run() throws IOException {
     NodeWrights all = new NodeWrights(cluster);
     int before = all.count();

@@ -20,19 +20,14 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// The operator's metrics, read as Prometheus reads them: with a token whose account may.
-///
-/// @param cluster where
-/// @param install the chart
+/// Checks that the metrics endpoint requires a ServiceAccount with the metrics reader role.
 public record Scrape(RealCluster cluster, Install install) {
   private static final int PORT = 8443;
 
-  /// How long a new role may take until an API server and the operator go by it.
+  /// How long a new role binding may take to become effective.
   private static final Duration GRANTED = Duration.ofSeconds(30);
 
-  /// Reads them.
-  ///
-  /// @return what was seen, in a sentence
+  /// Runs the scenario and returns a one-line summary.
   public String read() throws IOException, InterruptedException, GeneralSecurityException {
     cluster.apply(
         """
@@ -60,8 +55,8 @@ public record Scrape(RealCluster cluster, Install install) {
           subjects: [{kind: ServiceAccount, name: scraper, namespace: default}]
           """);
       AtomicReference<String> read = new AtomicReference<>("");
-      // Only the one that leads has series of ours. Each time another token: what was answered for
-      // one is remembered for a while.
+      // Only the leader exports NodeWright series. Each attempt uses a new token, because the
+      // operator caches authorization results per token.
       Await.until(
           "one of " + all + " shows series of ours to the scraper",
           GRANTED,
@@ -79,7 +74,7 @@ public record Scrape(RealCluster cluster, Install install) {
     }
   }
 
-  /// The metrics, or nothing while they are refused.
+  /// The metrics; empty while access is denied.
   private String granted(HttpClient http, URI uri) {
     try {
       HttpResponse<String> answer = ask(http, uri, token());
@@ -92,7 +87,7 @@ public record Scrape(RealCluster cluster, Install install) {
     }
   }
 
-  /// A token of the account that reads them.
+  /// A new token for the scraper's ServiceAccount.
   public String token() {
     return cluster
         .client()
@@ -111,7 +106,7 @@ public record Scrape(RealCluster cluster, Install install) {
         HttpResponse.BodyHandlers.ofString());
   }
 
-  /// The certificate of the metrics is made anew at each start; who has it is known by its address.
+  /// Trusts any certificate, because the operator generates a new one for metrics at each start.
   private static final class Everyone extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}

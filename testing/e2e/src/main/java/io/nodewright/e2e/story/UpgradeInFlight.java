@@ -11,16 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The operator's image is changed while a rollout is at its second node.
-///
-/// @param cluster where
-/// @param install the chart
+/// Upgrades the operator in the middle of a rollout, and checks that no step runs twice.
 public record UpgradeInFlight(RealCluster cluster, Install install) {
   private static final String NAME = "greeting";
 
-  /// Rolls a package out and upgrades to `tag` meanwhile.
-  ///
-  /// @return what was seen, in a sentence
+  /// Runs the scenario, upgrading to the image `tag`, and returns a one-line summary.
   public String run(String tag) throws IOException {
     NodeWrights all = new NodeWrights(cluster);
     all.apply(

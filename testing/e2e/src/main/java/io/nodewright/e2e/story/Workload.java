@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A Deployment behind a PodDisruptionBudget, watched for how many of its pods are ready.
+/// A Deployment with a PodDisruptionBudget. Polls how many of its pods are ready.
 public final class Workload implements AutoCloseable {
   private static final int REPLICAS = 4;
 
-  /// What the budget leaves.
+  /// The budget's `minAvailable`.
   public static final int LEAST = 3;
 
   private static final Duration SERVES_WITHIN = Duration.ofMinutes(2);
@@ -26,7 +26,7 @@ public final class Workload implements AutoCloseable {
   private final AtomicInteger looks = new AtomicInteger();
   private final Thread watcher;
 
-  /// Starts it and returns when all of it is ready; from then on it is watched.
+  /// Creates the workload, waits until it is ready and starts polling.
   public Workload(RealCluster cluster) {
     this.cluster = cluster;
     cluster.apply(
@@ -69,7 +69,7 @@ public final class Workload implements AutoCloseable {
     return least.get();
   }
 
-  /// How often it was looked at.
+  /// The number of samples taken.
   public int looks() {
     return looks.get();
   }
@@ -87,7 +87,7 @@ public final class Workload implements AutoCloseable {
         looks.incrementAndGet();
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
       } catch (KubernetesClientException | IllegalStateException _) {
-        // not answered, or the run is being broken off: nothing was seen
+        // The request failed or the test is shutting down; skip this sample.
       } catch (InterruptedException _) {
         return;
       }

@@ -1,10 +1,9 @@
 package io.nodewright.e2e.story;
 
-/// Something is not as it should be.
+/// Thrown when an end-to-end check fails.
 public final class Wrong extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  /// @param text what was seen, and what was expected
   public Wrong(String text) {
     super(text);
   }

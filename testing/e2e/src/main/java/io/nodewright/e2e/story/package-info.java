@@ -1,6 +1,5 @@
-/// What happens in a run, in order: install, a rollout, reboots under a workload, an upgrade of the
-/// operator in mid-rollout, a look at its permissions, the uninstall. Each throws when something is
-/// not as it should be, with what was seen.
+/// The end-to-end scenarios, such as install, rollout, reboots, operator upgrade, RBAC checks and
+/// uninstall. Each throws an exception that describes what it observed if a check fails.
 @NullMarked
 package io.nodewright.e2e.story;
 

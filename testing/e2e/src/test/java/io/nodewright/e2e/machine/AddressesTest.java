@@ -10,12 +10,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Who has which address, and what nodes are told of it.
+/// The cluster's address plan, and its use in the nodes' configuration files.
 class AddressesTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("nodes, their Pods and Services have networks of their own")
+  @DisplayName("nodes, pods and Services have separate address ranges")
   void apart() {
     assertEquals("10.233.0.11", Addresses.node(1));
     assertEquals("10.233.1.0/24", Addresses.pods(1));
@@ -24,7 +24,7 @@ class AddressesTest {
 
   @Test
   @DisplayName(
-      "a node's files name its Pods' network, its pause image and the registry without TLS")
+      "a node's config names its pod CIDR, the pause image and the HTTP registry")
   void files() throws IOException {
     NodeFiles.write(folder, 2, "10.233.0.1:5000", "local/pause:1");
     assertTrue(read("cni/10-nodewright.conflist").contains("\"10.233.2.0/24\""));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What an audit log tells of one user.
+/// Extracting one user's requests from an audit log.
 class AuditLogTest {
   private static final String USER = "system:serviceaccount:nodewright:manager";
 
@@ -19,7 +19,7 @@ class AuditLogTest {
 
   @Test
   @DisplayName(
-      "used grants have group, resource, subresource and verb; others' requests do not count")
+      "the user's allowed requests are collected, and other users are ignored")
   void used() throws IOException {
     AuditLog log =
         read(
@@ -36,7 +36,7 @@ class AuditLogTest {
   }
 
   @Test
-  @DisplayName("a refused request is told with its path, and is no use of a grant")
+  @DisplayName("a forbidden request is reported and does not count as a used permission")
   void refused() throws IOException {
     AuditLog log = read(event(USER, "get", "", "secrets", "", 403));
     assertEquals(List.of("get /x"), log.refused());
@@ -44,13 +44,13 @@ class AuditLogTest {
   }
 
   @Test
-  @DisplayName("an answer other than forbidden, such as a conflict, is a use")
+  @DisplayName("a response other than 403, such as a conflict, counts as a used permission")
   void conflict() throws IOException {
     assertEquals(1, read(event(USER, "update", "", "configmaps", "", 409)).used().size());
   }
 
   @Test
-  @DisplayName("requests for no resource, such as the version, need no grant")
+  @DisplayName("non-resource requests, such as /version, are ignored")
   void noResource() throws IOException {
     assertEquals(
         new TreeSet<>(),
