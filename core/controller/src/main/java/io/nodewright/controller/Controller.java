@@ -59,9 +59,9 @@ public final class Controller {
   private volatile boolean synced;
   private volatile boolean stopping;
 
-  /// Wires the parts. Nothing runs and nothing is sent yet.
+  /// Creates the components. Starts no task and sends no request.
   ///
-  /// @param fence open while this replica leads; the same one that `api` checks
+  /// @param fence open while this replica is the leader; the same instance that `api` checks
   public Controller(
       KubeApi api,
       Scheduler scheduler,
@@ -148,7 +148,8 @@ public final class Controller {
     queue.enqueueAll();
   }
 
-  /// Call it each time the fence opens. Reconciles resume once the last leader's Jobs are cached.
+  /// Call it each time this replica becomes the leader. Reconciles resume once the previous
+  /// leader's Jobs are cached.
   public void startedLeading() {
     initialSync.begin();
     policies.startedLeading();
@@ -165,7 +166,7 @@ public final class Controller {
     queue.enqueueAll();
   }
 
-  /// Whether this replica leads and knows enough of the cluster to decide.
+  /// Whether this replica is the leader and its caches have synced, so that it may reconcile.
   public boolean active() {
     return synced && !stopping && fence.isOpen() && initialSync.done() && policies.synced();
   }
@@ -175,7 +176,7 @@ public final class Controller {
     return watchdog.healthy();
   }
 
-  /// The caches. Whoever else writes to the cluster must store the responses here.
+  /// The informer caches. Other code that writes to the cluster must store the responses here.
   public Caches caches() {
     return caches;
   }

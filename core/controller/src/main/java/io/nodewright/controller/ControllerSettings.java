@@ -6,8 +6,7 @@ import java.time.Duration;
 
 /// The settings of a [Controller].
 ///
-/// @param engine what decisions depend on
-/// @param jobs what Jobs and ConfigMaps are built from
+/// @param jobs the settings for building Jobs and ConfigMaps
 /// @param instance this replica's name in events
 /// @param stallTimeout how long reconciles may make no progress before the replica is unhealthy
 /// @param maxBacklog how many of a NodeWright's nodes may wait for the control plane

@@ -17,19 +17,21 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What to do about one NodeWright now.
+/// The result of reconciling one NodeWright: the actions to perform and the status.
 ///
-/// @param nodeWright the subject's name
-/// @param nodes one list per node that has something to do, nodes at work first; lists run in
-///   parallel
-/// @param own what is done for the NodeWright itself, in order, in parallel with the nodes' lists
-/// @param verdicts why each node, and each package on it, is where it is; by node, then package
-/// @param status the status as derived, also when it is not written
-/// @param logs always empty; deprecated
-/// @param requeueAt when to decide again if nothing happens before
-/// @param podsWanted nodes whose pods have to be watched from now on
-/// @param emittedEvents what was told of and still stands, by subject: comes back with the next
-///   snapshot, so that it is told once; lost at a restart, when it is told once more
+/// @param nodes one action sequence for each node that needs any, nodes in progress first; the
+///   sequences run in parallel
+/// @param own the action sequence for the NodeWright itself, which runs in parallel with those of
+///   the nodes
+/// @param verdicts what each node and each of its packages is doing or waiting for, ordered by
+///   node, then package
+/// @param status the derived status, even if it is not written
+/// @param logs deprecated and always empty
+/// @param requeueAt when to reconcile again if nothing changes earlier
+/// @param podsWanted the nodes whose pods must be watched from now on
+/// @param emittedEvents the ongoing situations for which an event was emitted. Pass it back in the
+///   next snapshot, so that each event is emitted once. It is not persisted, so a restart repeats
+///   the events.
 /// @param slotsWanted nodes that are ready to be cordoned once their MaintenancePolicies allow it
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
@@ -45,7 +47,7 @@ public record Decision(
     SortedMap<String, String> emittedEvents,
     List<String> slotsWanted) {
 
-  /// A decision that requests no slots.
+  /// A decision that requests no MaintenancePolicy slots.
   public Decision(
       String nodeWright,
       List<NodeActions> nodes,
@@ -69,7 +71,6 @@ public record Decision(
         List.of());
   }
 
-  /// Copies the lists.
   public Decision {
     nodes = List.copyOf(nodes);
     own = List.copyOf(own);
@@ -83,7 +84,7 @@ public record Decision(
     emittedEvents = ByName.copyOf(emittedEvents);
   }
 
-  /// A decision that needs no pods and told nothing that stands.
+  /// A decision with no pod watches, emitted events or slot requests.
   public Decision(
       String nodeWright,
       List<NodeActions> nodes,
@@ -104,7 +105,6 @@ public record Decision(
         new TreeMap<>());
   }
 
-  /// This decision with another time of the next look.
   Decision withRequeueAt(Instant time) {
     return toBuilder()
         .nodeWright(nodeWright)
@@ -129,7 +129,7 @@ public record Decision(
     return events;
   }
 
-  /// Whether there is nothing to do.
+  /// Whether the decision has no actions.
   public boolean quiet() {
     return nodes.isEmpty() && own.isEmpty();
   }

@@ -15,7 +15,6 @@ public class DecisionCache {
 
   private record CachedDecision(Decision decision, Validity validity) {}
 
-  /// An empty cache.
   public DecisionCache() {}
 
   PlanCache plans() {
@@ -30,7 +29,7 @@ public class DecisionCache {
         .map(cached -> cached.decision().withRequeueAt(cached.validity().requeueAt(now)));
   }
 
-  /// Keeps a decision that has no actions.
+  /// Caches the decision, but only if it has no actions.
   void put(Decision decision, Validity validity) {
     decisions.remove(decision.nodeWright());
     if (decision.quiet()) {

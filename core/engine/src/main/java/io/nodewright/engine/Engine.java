@@ -32,18 +32,20 @@ public final class Engine {
     this.checks = checks;
   }
 
-  /// Decides what to do about `nodeWright`; nothing if it is not in the snapshot.
+  /// Decides what to do about `nodeWright`. The decision has no actions if the snapshot lacks that
+  /// NodeWright.
   public Decision decide(FleetSnapshot seen, String nodeWright, Instant now) {
     return decide(seen, nodeWright, now, new DecisionCache());
   }
 
-  /// Returns the same decision faster, by reading and updating `memory`.
+  /// Like [#decide(FleetSnapshot, String, Instant)], but faster, because it reuses earlier results
+  /// from the cache.
   public Decision decide(FleetSnapshot seen, String nodeWright, Instant now, DecisionCache memory) {
     return decide(seen, nodeWright, now, memory, Integer.MAX_VALUE);
   }
 
-  /// Like [#decide(FleetSnapshot, String, Instant, PlanMemory)], but starts work on at most
-  /// `maxStarts` idle nodes. The others keep their place in the batch.
+  /// Like [#decide(FleetSnapshot, String, Instant, DecisionCache)], but starts work on at most
+  /// `maxStarts` idle nodes. The others stay in their batch.
   public Decision decide(
       FleetSnapshot seen, String nodeWright, Instant now, DecisionCache memory, int maxStarts) {
     return memory

@@ -5,14 +5,14 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A share in a node's cordon that no NodeWright will ever give back, because there is none of that
-/// name. It is told and left alone: only people know what it was for.
+/// A cordon annotation whose NodeWright no longer exists, so that no reconcile will release it. The
+/// operator reports it but leaves the node cordoned, because it cannot know whether uncordoning is
+/// safe.
 ///
-/// @param node which node
-/// @param nodeWright the name in its annotation
+/// @param nodeWright the name in the annotation's key
 public record OrphanedCordon(NodeView node, String nodeWright) {
 
-  /// All of a fleet, by node.
+  /// All orphaned cordons in the snapshot, ordered by node.
   public static List<OrphanedCordon> of(FleetSnapshot seen) {
     List<OrphanedCordon> orphans = new ArrayList<>();
     for (NodeView node : seen.nodes().values()) {

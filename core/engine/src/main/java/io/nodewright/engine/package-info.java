@@ -1,6 +1,6 @@
-/// Decides. [Engine] turns what was seen of a cluster into what to do about one NodeWright, as
-/// data. Nothing here knows a client, a clock, a thread, JSON or chance: equal input gives an equal
-/// decision, in the operator, in a simulator and in a test.
+/// The decision logic of the operator. [Engine] turns a snapshot of the cluster into the actions
+/// and status of one NodeWright, as data. It uses no client, clock, thread, JSON or randomness, so
+/// equal input gives an equal decision in the operator, the simulator and tests.
 @NullMarked
 package io.nodewright.engine;
 

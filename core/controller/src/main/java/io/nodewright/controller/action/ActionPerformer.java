@@ -98,7 +98,7 @@ public final class ActionPerformer implements Performer {
           Action.ConfirmPods _,
           Action.CheckEviction _,
           Action.ConfirmNode _,
-          Action.LookAtName _ -> {} // nothing was written
+          Action.LookAtName _ -> {} // these actions only read
       case Action.TaintNode taint -> nodes.reread(taint.seen());
       case Action.SetNodeConditions set -> nodes.reread(set.seen());
       case Action.WriteNodeMetadata write -> metadata.reread(write);
@@ -106,7 +106,7 @@ public final class ActionPerformer implements Performer {
       case Action.CreateStageJob(var job) -> jobs.reread(job);
       case Action.CreateInterruptJob(var job) -> jobs.reread(job);
       case Action.EndInterruptJob end -> jobs.reread(end.seen());
-      case Action.EvictPod _, Action.DeletePod _ -> {} // their failures end no sequence
+      case Action.EvictPod _, Action.DeletePod _ -> {} // a failure does not end the sequence
       case Action.DeleteJob delete -> jobs.reread(delete.seen());
       case Action.SuspendJob suspend -> jobs.reread(suspend.seen());
       case Action.MarkJobProcessed mark -> jobs.reread(mark.seen());

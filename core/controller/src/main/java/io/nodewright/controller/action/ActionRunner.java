@@ -27,7 +27,8 @@ public final class ActionRunner {
   private static final ActionSequence.Result NOTHING_DONE =
       new ActionSequence.Result.Completed(false);
 
-  /// A broken webhook for some nodes looks like overload, but must not hold back the rest forever.
+  /// Consecutive failures after which a node no longer counts towards the backlog. A webhook that
+  /// fails for some nodes looks like overload, but must not hold back the other nodes forever.
   private static final int STUCK_AFTER = 8;
 
   private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
@@ -69,7 +70,7 @@ public final class ActionRunner {
     }
   }
 
-  /// Starts a decision's sequence for the NodeWright itself, in the same way.
+  /// Like [#startNodes], for the actions on the NodeWright itself.
   public void startOwn(Decision decision) {
     String nodeWright = decision.nodeWright();
     if (!decision.own().isEmpty()) {
@@ -95,8 +96,8 @@ public final class ActionRunner {
     return busy;
   }
 
-  /// Whether the NodeWright's own sequence is running. If so, the NodeWright is enqueued when it
-  /// ends.
+  /// Whether the sequence for the NodeWright itself is running. If so, the NodeWright is enqueued
+  /// when it ends.
   public synchronized boolean ownSequenceRunning(String nodeWright) {
     Target target = new Target.OfNodeWright(nodeWright);
     if (!running.containsKey(target)) {
@@ -106,8 +107,8 @@ public final class ActionRunner {
     return true;
   }
 
-  /// Whether the NodeWright's own sequence is changing something that decisions depend on. If so,
-  /// the NodeWright is enqueued when it ends.
+  /// Whether the sequence for the NodeWright itself is changing something that decisions depend on.
+  /// If so, the NodeWright is enqueued when it ends.
   public synchronized boolean blocksReconcile(String nodeWright) {
     return ownSequenceRunning(nodeWright)
         && !reporting.contains(new Target.OfNodeWright(nodeWright));
@@ -244,7 +245,7 @@ public final class ActionRunner {
       return;
     }
     if (wake) {
-      queue.enqueueAll(); // others may have left the node alone while it was busy
+      queue.enqueueAll(); // other NodeWrights may have skipped the node while it was busy
     } else if (reconcileWaits) {
       queue.enqueue(nodeWright);
     }
@@ -259,7 +260,7 @@ public final class ActionRunner {
     };
   }
 
-  /// What a sequence acts on. Each target runs one sequence at a time.
+  /// The node or NodeWright that a sequence acts on. Each target runs one sequence at a time.
   private sealed interface Target {
     record OfNode(String node) implements Target {}
 

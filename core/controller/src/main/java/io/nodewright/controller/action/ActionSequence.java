@@ -123,13 +123,12 @@ final class ActionSequence {
   sealed interface Result {
     /// Every action succeeded.
     ///
-    /// @param changed whether the next snapshot may differ
+    /// @param changed whether any action changed state that the next snapshot will show
     record Completed(boolean changed) implements Result {}
 
-    /// An action has to wait, for a reason that the next snapshot shows.
+    /// An action cannot proceed yet. The reason appears in the next snapshot.
     record Held(Action action, String why) implements Result {}
 
-    /// A request failed.
     record Failed(Action action, Failure failure) implements Result {}
   }
 }

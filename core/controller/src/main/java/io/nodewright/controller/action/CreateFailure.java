@@ -2,9 +2,9 @@ package io.nodewright.controller.action;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
-/// What the failure of a create means.
+/// Classifies the error of a create request.
 enum CreateFailure {
-  /// The name is taken.
+  /// An object with this name already exists.
   EXISTS,
   /// Rejected by quota, admission or validation.
   REFUSED,
@@ -14,7 +14,7 @@ enum CreateFailure {
   static CreateFailure answer(KubernetesClientException e) {
     return switch (e.getCode()) {
       case 409 -> EXISTS;
-      // 404: the namespace is not there.
+      // 404 means that the namespace does not exist.
       case 400, 403, 404, 413, 422 -> REFUSED;
       default -> OTHER;
     };

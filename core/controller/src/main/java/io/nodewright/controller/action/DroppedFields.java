@@ -14,7 +14,7 @@ final class DroppedFields {
 
   private final AtomicBoolean warned = new AtomicBoolean();
 
-  /// Compares a Job as it was sent with how it came back.
+  /// Compares the Job in a create request with the Job in the response.
   void check(Job sent, Job stored) {
     List<String> dropped = between(sent, stored);
     if (!dropped.isEmpty() && warned.compareAndSet(false, true)) {

@@ -111,7 +111,7 @@ final class JobWrites {
               .withField("reason", "FailedCreate"));
     } catch (KubernetesClientException e) {
       if (e.getCode() == 403) {
-        return List.of(); // the Role of an older chart
+        return List.of(); // the Role in older charts does not allow listing events
       }
       throw e;
     }
@@ -150,7 +150,8 @@ final class JobWrites {
     caches.attempts().refresh(api, Ref.pod(namespace, action.pod()), action.uid());
   }
 
-  /// Determines who owns an existing Job. If we do, the next reconcile decides what becomes of it.
+  /// Handles a create that found an existing Job, depending on who owns it. If it is ours, the next
+  /// reconcile decides whether to keep it.
   private Outcome existing(
       JobKey key, String nodeWrightUid, Job wanted, KubernetesClientException exists) {
     // If it has just been deleted, the conflict is retried with back-off.

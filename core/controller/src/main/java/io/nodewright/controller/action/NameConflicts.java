@@ -10,7 +10,8 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.Refusal;
 
-/// Checks whether a foreign object still has a name that we need.
+/// Checks whether another owner's object still has the name that one of our Jobs or ConfigMaps
+/// needs.
 final class NameConflicts {
 
   private final KubeApi api;

@@ -139,7 +139,8 @@ final class NodeMetadata {
     return refused(context, Refusal.Kind.NAME_TAKEN, wanted, "the name belongs to another owner");
   }
 
-  /// Records the refusal under the sequence's Job, which cannot start without the ConfigMap.
+  /// Records the rejection under the key of the sequence's Job, which cannot start without the
+  /// ConfigMap.
   private Outcome refused(
       SequenceContext context, Refusal.Kind kind, ConfigMap wanted, String message) {
     context

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 /// heartbeats cause no conflicts.
 final class NodeWrites {
 
-  /// A JSON Patch that does not apply, among others.
+  /// The status code for a JSON Patch that does not apply, and for validation errors.
   private static final int UNPROCESSABLE = 422;
 
   private final KubeApi api;
@@ -110,8 +110,8 @@ final class NodeWrites {
     context.node(answered);
   }
 
-  /// Moves the patch to the live resourceVersion. A heartbeat since the decision is tolerated;
-  /// another owner of the cordon is a conflict.
+  /// Rebases the patch on the node's live resourceVersion. A heartbeat since the decision is
+  /// tolerated; a change in who owns the cordon is a conflict.
   private Action.PatchNode rebased(Action.PatchNode decided, Node now) {
     String nodeWright = decided.nodeWright();
     NodeView seen = decided.seen();

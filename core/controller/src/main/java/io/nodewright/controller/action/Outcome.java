@@ -1,21 +1,21 @@
 package io.nodewright.controller.action;
 
-/// How one action ended.
+/// The result of performing one action.
 sealed interface Outcome {
 
   /// The action succeeded or was unnecessary.
   ///
-  /// @param changed whether the next snapshot may differ
+  /// @param changed whether it changed state that the next snapshot will show
   record Done(boolean changed) implements Outcome {}
 
-  /// The action cannot proceed, so its sequence ends.
+  /// The action cannot proceed yet, so its sequence ends.
   ///
-  /// @param why for the log
+  /// @param why the reason to log
   record Ended(String why) implements Outcome {}
 
-  /// Something changed.
+  /// Success, and the action changed something.
   Outcome DONE = new Done(true);
 
-  /// Nothing changed.
+  /// Success, but the action changed nothing.
   Outcome UNCHANGED = new Done(false);
 }

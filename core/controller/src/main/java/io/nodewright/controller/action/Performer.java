@@ -11,6 +11,6 @@ interface Performer {
   /// Refreshes the cached copy of the action's object. Throws as `KubeApi` does.
   void reread(Action action);
 
-  /// Whether the action sends a request itself, and so must pass the [RequestGate].
+  /// Whether the action sends a request immediately, and so needs a permit from the [RequestGate].
   boolean sendsAtOnce(Action action);
 }

@@ -100,7 +100,7 @@ final class PodWrites {
 
   private Outcome answered(Call call, KubernetesClientException e) {
     if (e.getCode() == 404 || e.getCode() == 409) {
-      pods.goes(call.pod()); // gone, or another pod has its name
+      pods.goes(call.pod()); // the pod is gone, or was replaced by one with the same name
       return Outcome.DONE;
     }
     Optional<String> budget = Evictions.refusedByBudget(e.getCode(), e.getStatus());

@@ -15,13 +15,13 @@ record Priority(Level level, long number) implements Comparable<Priority> {
     return ORDER.compare(this, other);
   }
 
-  /// Most urgent first.
+  /// Priority levels, most urgent first.
   enum Level {
-    /// A NodeWright's own sequence, which its next reconcile waits for.
+    /// Actions on the NodeWright itself, which its next reconcile waits for.
     OWN,
     /// A node with work in progress.
     IN_PROGRESS,
-    /// A node that is starting.
+    /// A node on which work is about to start.
     NEW
   }
 }

@@ -23,19 +23,19 @@ public final class Refusals {
   /// Needs no lock: only one action sequence at a time writes a given key.
   private final Map<JobKey, Refusal> refusals = new ConcurrentHashMap<>();
 
-  /// @param news receives each refusal the first time it occurs
+  /// @param news receives each rejection the first time it occurs
   public Refusals(InstantSource clock, Consumer<Refusal> news) {
     this.clock = clock;
     this.news = news;
   }
 
-  /// Returns the refusals, after dropping those whose node or NodeWright is gone.
+  /// Returns the rejections, after dropping those whose node or NodeWright is gone.
   public Map<JobKey, Refusal> current(Predicate<JobKey> stillThere) {
     refusals.keySet().removeIf(stillThere.negate());
     return new HashMap<>(refusals);
   }
 
-  /// Records a refusal and doubles its back-off.
+  /// Records a rejection and doubles its back-off.
   ///
   /// @param object kind and name of the rejected object
   void refused(JobKey key, Refusal.Kind kind, String object, String message) {
@@ -50,12 +50,12 @@ public final class Refusals {
     }
   }
 
-  /// Forgets a refusal: the create succeeded.
+  /// Clears a rejection, because the create has succeeded or the name is free.
   void granted(JobKey key) {
     refusals.remove(key);
   }
 
-  /// The back-off equals the refusal's age, within bounds: 1, 2, 4 … 30 s.
+  /// The back-off equals the rejection's age, within bounds: 1, 2, 4 … 30 s.
   private static Duration longerThan(Refusal before, Instant now) {
     Duration lasted = Duration.between(before.since(), now);
     if (lasted.compareTo(FIRST_PAUSE) < 0) {

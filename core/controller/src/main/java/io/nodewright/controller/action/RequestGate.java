@@ -38,7 +38,7 @@ final class RequestGate {
         scheduler, IN_FLIGHT, new TokenBucket(scheduler::nanoTime, PER_SECOND, BURST));
   }
 
-  /// Waits for a slot for one request. Unless this throws, [#leave] must follow.
+  /// Waits for a permit to send one request. Unless this throws, the caller must call [#leave].
   void enter(Priority priority) throws InterruptedException {
     Waiter self = new Waiter(priority, new CompletableFuture<>());
     synchronized (this) {
@@ -55,7 +55,7 @@ final class RequestGate {
     }
   }
 
-  /// Releases a slot.
+  /// Releases the permit.
   void leave() {
     synchronized (this) {
       free++;

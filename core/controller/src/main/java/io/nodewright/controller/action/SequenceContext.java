@@ -26,7 +26,7 @@ final class SequenceContext {
     return Optional.ofNullable(node);
   }
 
-  /// The first Job that the sequence creates.
+  /// The key of the first stage Job that the sequence creates.
   Optional<JobKey> claim() {
     for (Action action : actions) {
       if (action instanceof Action.CreateStageJob(var job)) {

@@ -24,7 +24,7 @@ record CacheEntry<V>(
     return !seenUid.isEmpty();
   }
 
-  /// Whether this is at least as new as that object.
+  /// Whether this entry is at least as new as the object with the given UID and resourceVersion.
   boolean outranks(String otherUid, long otherVersion) {
     return uid.equals(otherUid) ? confirmedGone || version >= otherVersion : version > otherVersion;
   }

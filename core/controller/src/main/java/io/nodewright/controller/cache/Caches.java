@@ -105,27 +105,25 @@ public final class Caches {
     return api.watch(query, cache, cache::listed).synced();
   }
 
-  /// Every node.
   public TrimmedCache<Node, NodeView> nodes() {
     return nodes;
   }
 
-  /// Every NodeWright.
   public TrimmedCache<NodeWright, NodeWrightView> nodeWrights() {
     return nodeWrights;
   }
 
-  /// Every policy.
+  /// The DeploymentPolicies.
   public TrimmedCache<DeploymentPolicy, PolicyView> policies() {
     return policies;
   }
 
-  /// Our Jobs.
+  /// The Jobs that the operator created.
   public TrimmedCache<Job, JobFacts> jobs() {
     return jobs;
   }
 
-  /// Pods of our Jobs.
+  /// The pods of those Jobs. Each pod is one attempt at a stage.
   public TrimmedCache<Pod, OwnedAttempt> attempts() {
     return attempts;
   }
@@ -204,7 +202,7 @@ public final class Caches {
     return before.equals(now) ? ViewKind.Difference.NONE : ViewKind.Difference.MEANING;
   }
 
-  /// A heartbeat is no difference, and the older view object stays.
+  /// Ignores heartbeats, so that the cache keeps the existing view instance.
   private static ViewKind.Difference ofNodes(NodeView before, NodeView now) {
     return before.sameAs(now) ? ViewKind.Difference.NONE : ViewKind.Difference.MEANING;
   }

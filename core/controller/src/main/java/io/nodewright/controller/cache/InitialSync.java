@@ -12,7 +12,6 @@ public final class InitialSync {
   private final LongSupplier term;
   private final AtomicLong seenInTerm = new AtomicLong(-1);
 
-  /// @param term the current leadership term
   public InitialSync(JobReads jobs, LiveReads liveReads, LongSupplier term) {
     this.jobs = jobs;
     this.liveReads = liveReads;

@@ -20,14 +20,15 @@ public final class JobReads {
   private final String namespace;
   private final Supplier<Caches> caches;
 
-  /// @param namespace the operator's
   public JobReads(KubeApi api, String namespace, Supplier<Caches> caches) {
     this.api = api;
     this.namespace = namespace;
     this.caches = caches;
   }
 
-  /// Refreshes a cached Job. Throws as [#gone] does.
+  /// Refreshes a cached Job.
+  ///
+  /// @throws KubernetesClientException if the caller should retry
   public void reread(JobFacts seen) {
     api.get(Ref.job(namespace, seen.name()))
         .ifPresentOrElse(caches.get().jobs()::answered, () -> gone(seen));
@@ -40,8 +41,8 @@ public final class JobReads {
         caches.get().jobs()::answered);
   }
 
-  /// Drops a deleted Job from the cache. An unfinished one stays until the pods it left are cached,
-  /// because they still occupy its stage.
+  /// Drops a deleted Job from the cache. An unfinished Job stays until its remaining pods are
+  /// cached, because they may still be running its stage.
   ///
   /// @throws KubernetesClientException if the caller should retry
   public void gone(JobFacts seen) {

@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Caches MaintenancePolicies. After an image-only upgrade their CRD and RBAC rules are missing, so
-/// the watch starts only once a list has succeeded. A watch does not show that the permission was
-/// lost, so the list is repeated; while it is forbidden, the known policies hold every node.
+/// the watch starts only once a list has succeeded. A running watch does not fail when the
+/// permission is revoked, so the list is repeated. While it is forbidden, the known policies block
+/// disruptions on every node.
 public final class MaintenancePolicyCache {
   private static final Logger LOG = LoggerFactory.getLogger(MaintenancePolicyCache.class);
   private static final Query<MaintenancePolicy> ALL = Query.all(MaintenancePolicy.class);
@@ -45,11 +46,11 @@ public final class MaintenancePolicyCache {
   private final AtomicBoolean watching = new AtomicBoolean();
   private final SeenPolicies seen;
 
-  /// Replaces the cache's views unless it is empty.
+  /// Placeholders for the known policies while listing them is forbidden. Unless empty, they
+  /// replace the cached views.
   private volatile SortedMap<String, MaintenancePolicyView> unreadable = ByName.empty();
 
-  /// @param namespace the operator's
-  /// @param term the current leadership term
+  /// @param term supplies the current leadership term
   /// @param changed called after any change, including our own writes
   public MaintenancePolicyCache(
       KubeApi api, Scheduler scheduler, String namespace, LongSupplier term, Runnable changed) {
@@ -74,7 +75,6 @@ public final class MaintenancePolicyCache {
     return listedInTerm.get() == term.getAsLong();
   }
 
-  /// The policies by name.
   public SortedMap<String, MaintenancePolicyView> views() {
     SortedMap<String, MaintenancePolicyView> held = unreadable;
     return held.isEmpty() ? cache.views() : held;
@@ -187,7 +187,8 @@ public final class MaintenancePolicyCache {
           : Difference.MEANING;
     }
 
-    /// One incomplete list must not lift every limit.
+    /// An incomplete list must not lift a policy's limits, so a live read has to confirm the
+    /// deletion.
     @Override
     public boolean mayVanish(MaintenancePolicyView view) {
       return false;

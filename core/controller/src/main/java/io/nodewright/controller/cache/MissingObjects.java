@@ -17,7 +17,6 @@ public final class MissingObjects implements LiveReadRequests {
   private final JobReads jobs;
   private final Supplier<Caches> caches;
 
-  /// @param namespace the operator's
   public MissingObjects(
       KubeApi api, String namespace, LiveReads liveReads, Supplier<Caches> caches) {
     this.api = api;

@@ -6,7 +6,7 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.Optional;
 
-/// How NodeWrights are cached.
+/// Converts NodeWrights to their cached views.
 final class NodeWrightKind implements ViewKind<NodeWright, NodeWrightView> {
 
   @Override

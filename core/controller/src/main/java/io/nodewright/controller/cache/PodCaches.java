@@ -17,7 +17,6 @@ public final class PodCaches implements PodWatches {
   private final KubeApi api;
   private final PodKind kind;
 
-  /// @param namespace the operator's
   public PodCaches(KubeApi api, String namespace) {
     this.api = api;
     this.kind = new PodKind(new PodViews(namespace));

@@ -26,7 +26,7 @@ final class SeenPolicies {
   private final KubeApi api;
   private final String namespace;
 
-  /// UIDs of the policies that have a marker.
+  /// UIDs of the policies that have a marker ConfigMap.
   private final Set<String> marked = ConcurrentHashMap.newKeySet();
 
   SeenPolicies(KubeApi api, String namespace) {
@@ -34,7 +34,8 @@ final class SeenPolicies {
     this.namespace = namespace;
   }
 
-  /// Creates the policy's marker. A failure is retried with the next call, and holds nothing.
+  /// Creates the ConfigMap that records the policy's existence. A failure blocks nothing, and is
+  /// retried on the next call.
   void mark(MaintenancePolicyView policy) {
     if (marked.contains(policy.uid())) {
       return;
@@ -56,7 +57,7 @@ final class SeenPolicies {
     }
   }
 
-  /// Reads the markers, and returns their policies' names.
+  /// Lists the marker ConfigMaps, and returns the names of their policies.
   SortedSet<String> read() {
     SortedMap<String, String> owners =
         PolicyMarkers.owners(
@@ -65,7 +66,8 @@ final class SeenPolicies {
     return new TreeSet<>(owners.values());
   }
 
-  /// Whether the policy has had a marker, whose absence then means that it was deleted.
+  /// Whether the policy has ever had a marker ConfigMap. If so, a missing marker means that the
+  /// policy was deleted.
   boolean wasMarked(MaintenancePolicyView policy) {
     return marked.contains(policy.uid());
   }

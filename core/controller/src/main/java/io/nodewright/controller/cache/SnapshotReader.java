@@ -18,7 +18,6 @@ public final class SnapshotReader {
   private final WatchedPods pods;
   private final MaintenancePolicyCache policies;
 
-  /// Reads nothing yet.
   public SnapshotReader(
       EngineSettings settings, Caches caches, WatchedPods pods, MaintenancePolicyCache policies) {
     this.policies = policies;
@@ -29,9 +28,10 @@ public final class SnapshotReader {
 
   /// Takes a snapshot.
   ///
-  /// @param busyNodes must be read first, so that an idle node's writes are in the snapshot
+  /// @param busyNodes must be read before this call, so that the snapshot has all writes to the
+  ///   other nodes
   /// @param refusals rejected creates
-  /// @param told what each NodeWright's last decision had already reported
+  /// @param told by NodeWright, the events that its last decision had already emitted
   public FleetSnapshot read(
       SortedMap<String, String> busyNodes,
       Map<JobKey, Refusal> refusals,
@@ -40,7 +40,7 @@ public final class SnapshotReader {
     return snapshot(busyNodes, refusals, pods.seen(), told);
   }
 
-  /// Takes a snapshot for slot allocation, which needs no pods. Safe beside a running reconcile.
+  /// Takes a snapshot for slot allocation, which needs no pods. Safe to call during a reconcile.
   public FleetSnapshot withoutPods(SortedMap<String, String> busyNodes) {
     return snapshot(busyNodes, Map.of(), PodsSeen.NONE, Map.of());
   }

@@ -26,18 +26,17 @@ import org.jspecify.annotations.Nullable;
 /// resourceVersion never replaces them. What the watch delivered last is tracked separately, so the
 /// informer sees an ordinary store.
 ///
-/// @param <T> the kind
-/// @param <V> the view
+/// @param <T> the Kubernetes resource type
+/// @param <V> the cached view
 public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T> {
 
   /// Called after each change, with the cache unlocked. Calls may overlap or arrive out of order.
-  ///
-  /// @param <V> the view
   public interface Listener<V> {
-    /// A view changed.
+    /// A view was added, modified or removed.
     void changed(ViewChange<V> change, Origin origin);
 
-    /// An object left the watch but may still exist. Its view stays until a live read settles it.
+    /// An object left the watch but may still exist. Its view stays until a live read confirms the
+    /// deletion.
     default void missing(V view) {}
   }
 
@@ -53,12 +52,12 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   private @Nullable SortedMap<String, V> views;
 
-  /// A cache without an index.
   public TrimmedCache(ViewKind<T, V> kind, Listener<V> listener) {
     this(kind, _ -> {}, listener);
   }
 
-  /// @param index a data structure that is updated atomically with the cache; it must call nothing
+  /// @param index updates a secondary index under the cache's lock, so it must not call other
+  ///   components
   TrimmedCache(ViewKind<T, V> kind, Consumer<ViewChange<V>> index, Listener<V> listener) {
     this.kind = kind;
     this.index = index;
@@ -75,7 +74,6 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     return current;
   }
 
-  /// The view of that name.
   public synchronized Optional<V> view(String name) {
     CacheEntry<V> entry = entries.get(name);
     return entry == null ? Optional.empty() : Optional.ofNullable(entry.view());
@@ -124,7 +122,8 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     return live;
   }
 
-  /// Ends a list at this resourceVersion. Older objects known only from responses are now missing.
+  /// Call when a list has completed at this resourceVersion. Older objects that are known only from
+  /// responses are then treated as missing.
   public void listed(String version) {
     dropUnlisted(version);
     notifyListener();
@@ -145,7 +144,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     tombstones.add(name, last.uid(), last.version(), last.confirmedGone());
   }
 
-  // The informer's side.
+  // The ItemStore methods below are called by the informer.
 
   @Override
   public String getKey(T object) {
@@ -193,7 +192,8 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     return skeleton(key, before);
   }
 
-  /// Drops the entry and returns true, or requests a live read first.
+  /// Handles an object that the watch no longer shows. Drops its entry and returns true, or
+  /// requests a live read first.
   private boolean notShown(String key, CacheEntry<V> entry) {
     V view = entry.view();
     if (view == null || kind.mayVanish(view)) {
@@ -237,7 +237,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     return entry == null || !entry.seen() ? null : skeleton(key, entry);
   }
 
-  /// Objects are not kept whole.
+  /// Only views are stored, not whole objects.
   @Override
   public boolean isFullState() {
     return false;

@@ -3,10 +3,11 @@ package io.nodewright.controller.cache;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
-/// How objects of one kind are cached.
+/// Converts objects of one kind to the views that a [TrimmedCache] stores, and compares those
+/// views.
 ///
-/// @param <T> the kind
-/// @param <V> the view
+/// @param <T> the Kubernetes resource type
+/// @param <V> the cached view
 public interface ViewKind<T extends HasMetadata, V> {
 
   /// A new, empty object of the kind.
@@ -17,10 +18,9 @@ public interface ViewKind<T extends HasMetadata, V> {
     return object.getMetadata().getName();
   }
 
-  /// What is kept of the object; empty when it is none of ours.
+  /// The view to cache; empty if the object does not belong to the operator.
   Optional<V> view(T object);
 
-  /// How two views of the same object differ.
   Difference difference(V before, V now);
 
   /// Whether the object counts as deleted as soon as it leaves the watch. If not, a live read must
@@ -29,13 +29,13 @@ public interface ViewKind<T extends HasMetadata, V> {
     return true;
   }
 
-  /// How two views differ.
+  /// How two views of the same object differ.
   enum Difference {
     /// Equal. The old instance is kept, so that plans cached for it stay valid.
     NONE,
     /// Only the resourceVersion differs. It is stored for preconditions, but nothing is enqueued.
     VERSION,
-    /// Something differs that decisions depend on.
+    /// A field that decisions depend on differs.
     MEANING
   }
 }

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeLabelLoop {
   private static final Logger LOG = LoggerFactory.getLogger(NodeLabelLoop.class);
 
-  /// Lets rollouts write first, which leaves little to correct.
+  /// Gives rollouts time to set the labels themselves, which leaves little to correct.
   private static final Duration DELAY = Duration.ofSeconds(3);
 
   private static final Duration BACK_OFF = Duration.ofSeconds(30);
@@ -50,10 +50,11 @@ public final class NodeLabelLoop {
   private final Runnable written;
   private final AtomicInteger requests = new AtomicInteger();
 
-  /// Starts nothing until it is woken.
+  /// Starts nothing until [#wake] is called.
   ///
-  /// @param snapshots empty unless this replica leads and its caches have synced
-  /// @param written enqueues the NodeWrights, whose selectors may name these labels
+  /// @param snapshots empty unless this replica is the leader and its caches have synced
+  /// @param written called after each write, to enqueue NodeWrights whose selectors may use these
+  ///   labels
   public NodeLabelLoop(
       KubeApi api,
       Scheduler scheduler,
@@ -71,7 +72,7 @@ public final class NodeLabelLoop {
     this.internalErrors = internalErrors;
   }
 
-  /// Requests a round without blocking.
+  /// Requests a check of all nodes, without blocking.
   public void wake() {
     if (requests.getAndIncrement() == 0) {
       scheduler.after(DELAY, this::run);
@@ -108,12 +109,13 @@ public final class NodeLabelLoop {
     }
     if (seen.nodes().values().stream().anyMatch(OperatorFallback::isOn)) {
       succeeded &= stopFallbacks();
-      wake(); // the operator's pods are not watched
+      wake(); // poll, because the operator's pods are not watched
     }
     return succeeded;
   }
 
-  /// Decides again before a write, because a round over a large cluster outlasts its snapshot.
+  /// Recomputes the labels from a new snapshot before writing, because `first` goes stale while a
+  /// large cluster is checked.
   private boolean summarize(FleetSnapshot first, String name) {
     if (summary(first, name).isEmpty()) {
       return true;

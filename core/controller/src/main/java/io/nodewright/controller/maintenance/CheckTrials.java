@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Tries each policy's node checks on nodes that are in service, so that a check that can never
-/// pass is reported before any node is disrupted. It holds nothing: a rollout may be what makes it
-/// pass.
+/// Evaluates each policy's node checks on a sample of nodes that are in service, so that a check
+/// that can never pass is reported before any node is disrupted. A failure blocks nothing, because
+/// the rollout may be what makes the check pass.
 final class CheckTrials {
   private static final int SAMPLE = 10;
   private static final Duration RETRY = Duration.ofMinutes(1);
@@ -32,7 +32,7 @@ final class CheckTrials {
   /// By policy UID. Only the allocation task uses it.
   private final Map<String, Result> results = new HashMap<>();
 
-  /// @param at on the monotonic clock
+  /// @param at when the checks ran, on the monotonic clock
   private record Result(long generation, long at, Trial trial) {}
 
   CheckTrials(KubeApi api, Scheduler scheduler, HealthProbe probe) {
@@ -41,7 +41,8 @@ final class CheckTrials {
     this.probe = probe;
   }
 
-  /// Tries new and edited policies, and those that did not pass a while ago.
+  /// Evaluates the checks of new and edited policies, and periodically retries those that have not
+  /// passed.
   void run(FleetSnapshot seen) {
     Collection<MaintenancePolicyView> policies = seen.maintenancePolicies().values();
     results.keySet().retainAll(policies.stream().map(MaintenancePolicyView::uid).toList());

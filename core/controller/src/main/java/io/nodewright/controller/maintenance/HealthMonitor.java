@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Turns health checks into facts. Nodes are read live and only their failures are kept, so no
-/// whole Node stays in memory.
+/// Runs the policies' health checks and caches the results. Nodes are read live and only their
+/// failures are kept, so no whole Node stays in memory.
 public final class HealthMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(15);
@@ -46,13 +46,13 @@ public final class HealthMonitor {
   private final Enqueuer queue;
   private final Map<String, String> queryFailures = new ConcurrentSkipListMap<>();
 
-  /// By node, then by policy.
+  /// Failure messages by node name, then by policy name.
   private final Map<String, Map<String, String>> nodeFailures = new ConcurrentSkipListMap<>();
 
   private final CheckTrials trials;
   private long lastPoll;
 
-  /// @param queue is woken if a live read was ahead of the watch
+  /// @param queue enqueues all NodeWrights if a live read was ahead of the watch
   public HealthMonitor(
       KubeApi api, Scheduler scheduler, Caches caches, HealthProbe probe, Enqueuer queue) {
     this.queue = queue;
@@ -109,9 +109,9 @@ public final class HealthMonitor {
                     .equals(caches.nodes().view(node).map(Availability::of)));
   }
 
-  /// Stores which policies a node has yet to pass, if it is still marked as `seen` was.
+  /// Updates the node's `unverified` annotation, unless it has changed since `seen`.
   ///
-  /// @return whether it was stored
+  /// @return whether the patch succeeded
   boolean markUnverified(NodeView seen, SortedMap<String, Verification> policies) {
     Ref<Node> node = Ref.node(seen.name());
     JsonPatch patch = NodePatches.unverified(seen, policies);

@@ -68,7 +68,7 @@ public final class MaintenanceLoop {
     timer = scheduler.nanoTime();
   }
 
-  /// Takes note of the slots that a NodeWright wants now.
+  /// Records which nodes of a NodeWright are now waiting for a slot.
   public void decided(Decision decision) {
     if (decision.slotsWanted().isEmpty()) {
       wanted.remove(decision.nodeWright());
@@ -78,7 +78,7 @@ public final class MaintenanceLoop {
     wake();
   }
 
-  /// Requests a round without blocking.
+  /// Requests an allocation round, without blocking.
   public void wake() {
     if (!policies.views().isEmpty() && requests.getAndIncrement() == 0) {
       scheduler.spawn(this::run);
@@ -123,7 +123,8 @@ public final class MaintenanceLoop {
     }
     SortedMap<String, MaintenancePolicyView> checked = before.get().maintenancePolicies();
     health.poll(before.get());
-    // Requests first: if one has ended with a cordon, the snapshot then shows that cordon.
+    // Read the requests before the snapshot. If a request has ended because its node was cordoned,
+    // the snapshot then shows that cordon.
     Map<String, List<String>> requested = new TreeMap<>(wanted);
     FleetSnapshot seen = snapshots.get().orElse(null);
     if (seen == null || !seen.maintenancePolicies().equals(checked)) {

@@ -11,12 +11,13 @@ import java.util.stream.Stream;
 /// Finds node conditions from before a reboot. The kubelet leaves those of other components, such
 /// as node-problem-detector, as they were until the component runs again.
 final class StaleConditions {
-  /// The network plugin or cloud controller sets it once, and need not repeat it.
+  /// The network plugin or cloud controller sets this condition once, and need not refresh it.
   private static final String NEVER_REPEATED = "NetworkUnavailable";
 
   private StaleConditions() {}
 
-  /// Why the expression cannot be trusted yet: it names a condition that has no newer heartbeat.
+  /// Why the expression cannot be trusted yet: it reads a condition that has had no heartbeat since
+  /// the reboot. Empty if there is none.
   static Optional<String> readBy(String expression, Node node, Verification.Reboot reboot) {
     if (!reboot.completed() || node.getStatus() == null) {
       return Optional.empty();

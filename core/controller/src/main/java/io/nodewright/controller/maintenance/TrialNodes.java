@@ -14,7 +14,8 @@ public final class TrialNodes {
 
   private TrialNodes() {}
 
-  /// At most `size` selected Linux nodes, spread over their names because a pool's share a prefix.
+  /// At most `size` selected Linux nodes. They are spread evenly over the sorted names, because the
+  /// nodes of one pool share a prefix.
   public static List<String> sample(Guardrails policy, Collection<NodeView> nodes, int size) {
     List<String> names =
         nodes.stream()
@@ -46,7 +47,7 @@ public final class TrialNodes {
         .build();
   }
 
-  /// A node's name in a message about its trial.
+  /// The node's name for a failure message, noting if it was checked as if cordoned.
   public static String shown(Guardrails policy, String name) {
     return policy.uncordonAfterHealthy() ? name + ", as if cordoned" : name;
   }

@@ -1,4 +1,4 @@
-/// Gathers the facts for MaintenancePolicies and stores the engine's allocation of their slots.
+/// Runs the health checks of MaintenancePolicies and stores the slots that the engine allocates.
 @NullMarked
 package io.nodewright.controller.maintenance;
 

@@ -28,7 +28,7 @@ public record Failure(Kind kind, String message, Duration retryAfter) {
     NOT_LEADING
   }
 
-  /// The failure for a closed fence.
+  /// The failure of a write that the [WriteFence] blocked.
   public static final Failure NOT_LEADING =
       new Failure(Kind.NOT_LEADING, "not the leader", Duration.ZERO);
 

@@ -3,8 +3,8 @@ package io.nodewright.controller.port;
 import io.fabric8.kubernetes.api.model.Node;
 import java.util.Optional;
 
-/// Evaluates the health checks of MaintenancePolicies. Each result is why the check fails, or
-/// empty.
+/// Evaluates the health checks of MaintenancePolicies. Each method returns a failure message, or
+/// empty on success.
 public interface HealthProbe {
   /// Compiles a CEL expression.
   Optional<String> validate(String expression);

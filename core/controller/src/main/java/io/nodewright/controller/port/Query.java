@@ -16,7 +16,6 @@ import java.util.TreeMap;
 /// @param fields required values by field path, such as `spec.nodeName`
 public record Query<T extends HasMetadata>(
     Class<T> type, String namespace, LabelSelector labels, SortedMap<String, String> fields) {
-  /// Copies the fields.
   public Query {
     fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
   }
@@ -36,7 +35,7 @@ public record Query<T extends HasMetadata>(
     return new Query<>(type, namespace, selector, fields);
   }
 
-  /// Replaces the label selector with `key`.
+  /// Replaces the label selector with one that requires the label `key` to exist.
   public Query<T> withLabel(String key) {
     return matching(
         new LabelSelector(

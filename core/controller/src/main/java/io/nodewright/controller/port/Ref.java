@@ -15,27 +15,22 @@ import java.util.stream.Stream;
 /// @param subresource empty for the object itself
 public record Ref<T extends HasMetadata>(
     Class<T> type, String namespace, String name, String subresource) {
-  /// A Node.
   public static Ref<Node> node(String name) {
     return new Ref<>(Node.class, "", name, "");
   }
 
-  /// A NodeWright.
   public static Ref<NodeWright> nodeWright(String name) {
     return new Ref<>(NodeWright.class, "", name, "");
   }
 
-  /// A Job.
   public static Ref<Job> job(String namespace, String name) {
     return new Ref<>(Job.class, namespace, name, "");
   }
 
-  /// A Pod.
   public static Ref<Pod> pod(String namespace, String name) {
     return new Ref<>(Pod.class, namespace, name, "");
   }
 
-  /// A ConfigMap.
   public static Ref<ConfigMap> configMap(String namespace, String name) {
     return new Ref<>(ConfigMap.class, namespace, name, "");
   }

@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 
-/// Time, randomness and concurrency. The simulator runs one task at a time and switches only where
-/// a task blocks in a port, so a task must not wait in any other way, nor while holding a lock.
+/// Time, randomness and concurrency. The simulator runs one task at a time and switches only when a
+/// task blocks in this interface or in [KubeApi], so a task must not wait in any other way, nor
+/// while holding a lock.
 public interface Scheduler extends InstantSource {
   /// A monotonic clock, unaffected by changes to [#instant].
   long nanoTime();
@@ -21,7 +22,6 @@ public interface Scheduler extends InstantSource {
     after(Duration.ZERO, task);
   }
 
-  /// Blocks the calling task for a while.
   void sleep(Duration duration) throws InterruptedException;
 
   /// Blocks the calling task until another one completes `signal`.

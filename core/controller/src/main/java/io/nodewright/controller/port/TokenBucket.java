@@ -14,8 +14,8 @@ public final class TokenBucket {
   private long filledAt;
 
   /// @param nanoTime a monotonic clock
-  /// @param perSecond requests per second in the long run
-  /// @param burst requests at once after a pause
+  /// @param perSecond the sustained rate
+  /// @param burst the capacity of the bucket
   public TokenBucket(LongSupplier nanoTime, double perSecond, double burst) {
     this.nanoTime = nanoTime;
     this.perSecond = perSecond;
@@ -24,9 +24,9 @@ public final class TokenBucket {
     this.filledAt = nanoTime.getAsLong();
   }
 
-  /// Takes a token when there is one.
+  /// Takes a token if one is available.
   ///
-  /// @return 0 when one was taken, else the nanoseconds until there will be one
+  /// @return 0 on success, otherwise the nanoseconds until the next token
   public long take() {
     long now = nanoTime.getAsLong();
     tokens = Math.min(burst, tokens + (now - filledAt) / NANOS * perSecond);

@@ -20,15 +20,15 @@ public final class WriteFence {
     this.alwaysOpen = alwaysOpen;
   }
 
-  /// A fence that is closed until the first renewal.
+  /// A fence that is closed until the first lease renewal.
   ///
   /// @param nanoTime a monotonic clock, such as `System::nanoTime`
-  /// @param goodFor how long after a renewal was asked for writes may begin: the renew deadline
+  /// @param goodFor the renew deadline: how long writes may begin after a renewal was sent
   public static WriteFence closed(LongSupplier nanoTime, Duration goodFor) {
     return new WriteFence(nanoTime, goodFor, false);
   }
 
-  /// A fence for a process that needs no lease.
+  /// A fence that is always open, for a process without leader election.
   public static WriteFence open() {
     return new WriteFence(() -> 0, Duration.ZERO, true);
   }
@@ -38,11 +38,11 @@ public final class WriteFence {
     return alwaysOpen || (renewed && nanoTime.getAsLong() - closesAt < 0);
   }
 
-  /// Says that a renewal succeeded.
+  /// Records a successful lease renewal.
   ///
-  /// @param askedAt the monotonic time *before* the renewal was sent: the API server may have taken
-  ///   it at any moment since
-  /// @return whether the fence was closed before
+  /// @param askedAt the monotonic time *before* the request was sent, because the API server may
+  ///   have processed it at any time since
+  /// @return whether this renewal opened the fence
   public synchronized boolean renewed(long askedAt) {
     boolean wasOpen = isOpen();
     renewed = true;
@@ -54,7 +54,8 @@ public final class WriteFence {
     return opened;
   }
 
-  /// How often the fence has opened. Another replica may have led between two terms.
+  /// The leadership term, which increases each time the fence opens. Another replica may have been
+  /// the leader between two terms.
   public synchronized long term() {
     return term;
   }

@@ -1,4 +1,5 @@
-/// The controller's two ports, [KubeApi] and [Scheduler], and the types that go with them.
+/// The controller's interfaces to the outside world, [KubeApi], [Scheduler] and [HealthProbe], and
+/// their supporting types.
 @NullMarked
 package io.nodewright.controller.port;
 

@@ -53,7 +53,7 @@ final class EventAggregator {
 
   private boolean withinBudget(Group group) {
     if (budgets.size() >= MAX_GROUPS) {
-      budgets.clear(); // mostly those of deleted NodeWrights
+      budgets.clear(); // by now, most entries belong to deleted NodeWrights
     }
     return budgets
             .computeIfAbsent(group, _ -> new TokenBucket(scheduler::nanoTime, PER_SECOND, BURST))

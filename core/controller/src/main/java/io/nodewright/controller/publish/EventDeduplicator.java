@@ -13,7 +13,7 @@ final class EventDeduplicator {
   /// Well below the events' one-hour TTL, so that a lasting problem always has an event.
   private static final Duration PAUSE = Duration.ofMinutes(10);
 
-  /// After this much silence, a warning is a new occurrence.
+  /// A warning that recurs after this long counts as a new occurrence.
   private static final Duration GAP = Duration.ofMinutes(1);
 
   private static final int MAX_ENTRIES = 4_096;
@@ -26,7 +26,7 @@ final class EventDeduplicator {
         }
       };
 
-  /// What makes two warnings the same.
+  /// The fields that identify a repeated warning.
   record Identity(
       Action.Subject regarding, Action.Subject related, String reason, String action, String note) {
 
@@ -41,7 +41,7 @@ final class EventDeduplicator {
   /// Whether to suppress the event because an equal one was recorded recently.
   boolean repeats(Action.Event event) {
     if (!event.warning()) {
-      return false; // normal events mark transitions
+      return false; // Normal events report transitions, so none is a repeat
     }
     Identity identity = Identity.of(event);
     Times before = recorded.get(identity);
@@ -55,7 +55,7 @@ final class EventDeduplicator {
     return repeats;
   }
 
-  /// Notes that the event was recorded.
+  /// Call after the event was written, so that its repeats are suppressed.
   void recorded(Action.Event event) {
     if (event.warning()) {
       recorded.put(Identity.of(event), new Times(event.at(), event.at()));

@@ -30,7 +30,7 @@ public final class EventWriter {
 
   private static final Duration RETRY = Duration.ofSeconds(5);
 
-  /// A third of the rate of other requests.
+  /// A third of the rate limit for other requests.
   private static final double PER_SECOND = 100;
 
   private static final double BURST = 200;
@@ -41,7 +41,7 @@ public final class EventWriter {
   private static final int LONGEST_WORD = 128;
   private static final int LONGEST_NAME = 253;
 
-  /// What no part of a name may end with.
+  /// Trailing characters that would make a truncated object name invalid.
   private static final Pattern SEAM = Pattern.compile("[-.]+$");
 
   private static final String NAMESPACE = "default";
@@ -61,7 +61,7 @@ public final class EventWriter {
   private final Scheduler scheduler;
   private final AtomicBoolean draining = new AtomicBoolean();
 
-  /// @param instance this process, as events name it
+  /// @param instance the events' `reportingInstance`
   public EventWriter(KubeApi api, Scheduler scheduler, String instance) {
     this.api = api;
     this.instance = instance;
@@ -72,7 +72,6 @@ public final class EventWriter {
     this.budget = new TokenBucket(scheduler::nanoTime, PER_SECOND, BURST);
   }
 
-  /// Queues an event.
   public void record(Action.Event event) {
     aggregator.add(event);
   }
@@ -137,7 +136,7 @@ public final class EventWriter {
         .log("failed to record an event");
   }
 
-  /// The event as it is stored.
+  /// Builds the Kubernetes Event, truncating fields to the API server's limits.
   static Event stored(Action.Event event, String instance, long unique) {
     ObjectReference regarding = reference(event.regarding());
     String suffix = "." + Long.toHexString(unique);

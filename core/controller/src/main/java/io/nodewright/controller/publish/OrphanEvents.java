@@ -25,7 +25,6 @@ public final class OrphanEvents {
   private SortedMap<String, NodeView> nodes = new TreeMap<>();
   private SortedMap<String, NodeWrightView> nodeWrights = new TreeMap<>();
 
-  /// @param events where they are written
   public OrphanEvents(Consumer<Action.Event> events, InstantSource clock) {
     this.events = events;
     this.clock = clock;

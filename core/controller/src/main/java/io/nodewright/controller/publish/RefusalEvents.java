@@ -12,7 +12,6 @@ public final class RefusalEvents implements Consumer<Refusal> {
   private final EventWriter events;
   private final Caches caches;
 
-  /// @param caches provide the UIDs of the objects that events refer to
   public RefusalEvents(EventWriter events, Caches caches) {
     this.events = events;
     this.caches = caches;

@@ -29,10 +29,11 @@ public final class StatusWriter {
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /// The pause after a write, as a multiple of its duration.
+  /// The pause after a write, as a multiple of the write's duration.
   private static final int REST = 9;
 
-  /// The age that a stored status should not exceed: its own write, the pause and the next write.
+  /// The maximum age to aim for in a stored status: the sum of its own write, the pause and the
+  /// next write.
   private static final Duration TARGET_AGE = Duration.ofSeconds(15);
 
   /// An idle API server stores the largest status in about a second.
@@ -68,14 +69,14 @@ public final class StatusWriter {
     this.scheduler = scheduler;
   }
 
-  /// Writes a status now, unless it is stored already.
+  /// Writes a status immediately, unless it equals the stored one.
   ///
-  /// @param seen the NodeWright as it was decided on; its UID and version are the precondition
+  /// @param seen the NodeWright in the snapshot, whose UID and resourceVersion are the precondition
   /// @return whether anything was written
-  /// @throws KubernetesClientException as the API server answered
+  /// @throws KubernetesClientException if the request fails
   public boolean write(NodeWrightView seen, PublishedStatus status) {
     synchronized (this) {
-      held.remove(seen.name()); // superseded
+      held.remove(seen.name()); // this write supersedes any deferred one
     }
     return send(seen, status);
   }
@@ -104,7 +105,7 @@ public final class StatusWriter {
     return sent != null && scheduler.nanoTime() - sent > SLOW_AFTER.toNanos();
   }
 
-  /// Forgets all NodeWrights but these.
+  /// Drops the state of all NodeWrights except the given ones.
   public synchronized void only(Set<String> nodeWrights) {
     held.keySet().retainAll(nodeWrights);
     nextAt.keySet().retainAll(nodeWrights);
@@ -178,6 +179,8 @@ public final class StatusWriter {
     }
   }
 
+  /// Ends a deferred write, and enqueues the NodeWright if needed.
+  ///
   /// @param changed whether the next snapshot may differ
   private void landed(String nodeWright, boolean changed) {
     boolean reconcileWaits;
@@ -241,7 +244,7 @@ public final class StatusWriter {
 
   private record Held(NodeWrightView seen, PublishedStatus status) {}
 
-  /// Where statuses are stored.
+  /// Access to the stored statuses, which tests replace.
   interface Store {
     /// Writes a status under the UID and resourceVersion of `seen`, and caches the response.
     void put(NodeWrightView seen, PublishedStatus status);

@@ -2,19 +2,19 @@ package io.nodewright.controller.publish;
 
 import java.nio.charset.StandardCharsets;
 
-/// Texts whose length the API server counts in bytes of UTF-8.
+/// Truncates strings whose length the API server counts in UTF-8 bytes.
 public final class Utf8 {
 
   private static final String MORE = "…";
 
   private Utf8() {}
 
-  /// The text, or as much of it as fits with an ellipsis behind it.
+  /// The text if it fits in `bytes`, otherwise a prefix and an ellipsis.
   public static String shorten(String text, int bytes) {
     return length(text) <= bytes ? text : cut(text, bytes - length(MORE)) + MORE;
   }
 
-  /// As many whole characters as fit.
+  /// The longest prefix that fits in `bytes`, without splitting a character.
   static String cut(String text, int bytes) {
     int end = 0;
     int used = 0;

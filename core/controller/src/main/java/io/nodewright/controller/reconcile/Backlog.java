@@ -41,7 +41,8 @@ public record Backlog(int limit) {
     return Math.max(0, limit - waiting.size());
   }
 
-  /// Whether its pod has yet to be created, or has succeeded without the result being recorded.
+  /// Whether the Job's pod has yet to be created, or has succeeded without the result being
+  /// recorded.
   private static boolean waitsForController(JobFacts job, Instant now) {
     if (job.attempts().isEmpty()) {
       return recent(job.created(), now);
@@ -55,7 +56,7 @@ public record Backlog(int limit) {
                         && recent(end.at(), now));
   }
 
-  /// In either direction, because the time is from another machine's clock.
+  /// Also accepts a time in the future, because it comes from another machine's clock.
   private static boolean recent(Instant time, Instant now) {
     return Duration.between(time, now).abs().compareTo(STUCK_AFTER) < 0;
   }

@@ -20,12 +20,13 @@ public interface ReconcileHooks {
     return inProgress;
   }
 
-  /// The actions of a decision have been started.
+  /// Called after the actions of a decision have been started.
   default void decided(FleetSnapshot snapshot, Decision decision) {}
 
-  /// A reconcile has ended, successfully or not.
+  /// Called after each reconcile, successful or not.
   default void reconciled(Duration took) {}
 
-  /// A reconcile or an action threw unexpectedly. The controller logs the error and retries.
+  /// Called when a reconcile or an action throws unexpectedly. The controller logs the error and
+  /// retries.
   default void internalError(RuntimeException error) {}
 }

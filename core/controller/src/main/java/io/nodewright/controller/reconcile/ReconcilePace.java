@@ -3,7 +3,7 @@ package io.nodewright.controller.reconcile;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// Spaces rounds of reconciles under load: each is followed by a pause nine times its duration. A
+/// Limits reconciles to a tenth of the time under load, by pausing after each round of them. A
 /// request after an idle period is not delayed.
 final class ReconcilePace {
 
@@ -25,7 +25,7 @@ final class ReconcilePace {
     this.nanoTime = nanoTime;
   }
 
-  /// Until the next round may begin; zero when it may now.
+  /// The time until the next round may begin; zero if it may begin now.
   synchronized Duration untilNext() {
     if (!anyRound) {
       return Duration.ZERO;
@@ -34,7 +34,7 @@ final class ReconcilePace {
     return Duration.ofNanos(Math.max(0, roundBegan + pause - nanoTime.getAsLong()));
   }
 
-  /// Starts a round, to which all reconciles belong until the next.
+  /// Starts a round. Every reconcile until the next call counts towards it.
   synchronized void roundBegins() {
     anyRound = true;
     roundBegan = nanoTime.getAsLong();

@@ -55,7 +55,8 @@ public final class Reconciler {
   private final Map<String, Integer> bugs = new HashMap<>();
   private final Map<String, PublishedStatus> lastStatus = new HashMap<>();
 
-  /// What each NodeWright has already reported. After a restart it is reported again.
+  /// By NodeWright, the events that were already emitted for ongoing situations. After a restart
+  /// they are emitted again.
   private final Map<String, SortedMap<String, String>> told = new HashMap<>();
 
   /// @param mayDecide whether this replica leads and its caches have synced
@@ -125,7 +126,8 @@ public final class Reconciler {
     Instant now = clock.instant();
     try {
       boolean reporting = runner.ownSequenceRunning(nodeWright) || statuses.writing(nodeWright);
-      // Busy nodes first: a sequence caches its writes before it releases its node.
+      // Read the busy nodes before the caches: an action sequence caches its writes before it
+      // releases its node.
       SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
       FleetSnapshot seen = reader.read(busy, refusals.current(caches::mayStillBe), told);
       forgetAllBut(seen.nodeWrights().keySet());
@@ -139,7 +141,8 @@ public final class Reconciler {
       pods.want(nodeWright, decision.podsWanted());
       orphans.scan(seen);
       runner.startNodes(decision);
-      // Own actions test the resourceVersion that a status write is replacing. Its end requeues us.
+      // Actions on the NodeWright would conflict with the status write in flight, so skip them. The
+      // NodeWright is requeued when that write ends.
       if (reporting) {
         decision.stageEvents().forEach(events::record);
       } else {
@@ -156,14 +159,15 @@ public final class Reconciler {
     }
   }
 
-  /// Starts fewer nodes during a slow status write, which competes with their requests.
+  /// How many nodes may start. Fewer do during a slow status write, which competes with their
+  /// requests.
   private int room(FleetSnapshot seen, String nodeWright, Instant now) {
     Backlog allowed = statuses.slow(nodeWright) ? backlog.reduced() : backlog;
     return allowed.room(seen.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
   }
 
-  /// A node that was reset just after it completed must not start while its membership is being
-  /// removed.
+  /// Whether the decision acts on a node that the status write in flight removes from the batch.
+  /// This happens if a node is reset just after it completes, and the node must not start then.
   private boolean actsOnDroppedMember(Decision decision) {
     PublishedStatus inFlight = lastStatus.getOrDefault(decision.nodeWright(), PublishedStatus.NONE);
     return decision.nodes().stream()
@@ -174,7 +178,8 @@ public final class Reconciler {
                     && !inFlight.nodePriority().containsKey(node));
   }
 
-  /// Prunes by snapshot, because a delete event can race with the response to our last write.
+  /// Drops the state of deleted NodeWrights. Uses the snapshot, because a delete event can race
+  /// with the response to our last write.
   private void forgetAllBut(Set<String> nodeWrights) {
     told.keySet().retainAll(nodeWrights);
     bugs.keySet().retainAll(nodeWrights);
@@ -185,7 +190,7 @@ public final class Reconciler {
   /// Logs an internal error once and backs off. Other NodeWrights are unaffected.
   private Duration afterBug(String nodeWright, RuntimeException bug) {
     int times = bugs.merge(nodeWright, 1, Integer::sum);
-    memory = new DecisionCache(); // the failed reconcile may have corrupted it
+    memory = new DecisionCache(); // the failed reconcile may have corrupted the cache
     (times == 1 ? LOG.atError() : LOG.atDebug())
         .addKeyValue("nodewright", nodeWright)
         .setCause(bug)

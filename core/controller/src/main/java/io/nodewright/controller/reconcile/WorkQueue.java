@@ -33,7 +33,6 @@ public final class WorkQueue implements Enqueuer {
     this.watchdog = watchdog;
   }
 
-  /// A queue that reports its progress to `watchdog`.
   public WorkQueue(Scheduler scheduler, Watchdog watchdog) {
     this(new ReconcilePace(scheduler::nanoTime), scheduler, watchdog);
   }
@@ -82,7 +81,7 @@ public final class WorkQueue implements Enqueuer {
   private void round() {
     scheduled.set(false);
     if (pace.untilNext().isPositive()) {
-      schedule(); // the previous round took longer than was known when this one was scheduled
+      schedule(); // the previous round ran longer than expected, which extends the pause
       return;
     }
     pace.roundBegins();

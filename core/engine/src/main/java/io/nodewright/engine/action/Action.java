@@ -21,107 +21,85 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// One effect. Each names what it was decided on; the executor turns that into the write's
-/// precondition, and a precondition that fails is no error: the action is dropped and a later pass
-/// decides again.
+/// One operation on the cluster. An action carries the objects as the engine saw them (`seen`), and
+/// the controller derives the write's precondition from them. A failed precondition is not an
+/// error: the action is dropped and a later reconcile decides again.
 public sealed interface Action {
 
-  /// Changes our keys on a node, all of a pass in one patch.
+  /// Applies all of a reconcile's edits to a node in one patch.
   ///
-  /// Precondition: the node's UID, and each key that is changed still has the text that `seen` has.
+  /// Precondition: the node's UID, and each changed key still has its value from `seen`.
   ///
-  /// @param seen the node as it was decided on
-  /// @param nodeWright whose keys
-  /// @param edits what changes; never empty
+  /// @param nodeWright the NodeWright whose annotations and labels are edited
+  /// @param edits never empty
   record PatchNode(NodeView seen, String nodeWright, List<NodeEdit> edits) implements Action {
-    /// Copies the edits.
     public PatchNode {
       edits = List.copyOf(edits);
     }
   }
 
-  /// Reads nodes that are not seen any more, before anything is done because they are gone: one
-  /// list that came back wrong must cost nothing.
+  /// Confirms with live reads that nodes missing from the cache were deleted, so that an incomplete
+  /// list cannot trigger a cleanup.
   ///
-  /// Precondition: none of these nodes is there. One that is there is seen from then on.
-  ///
-  /// @param nodes by name
+  /// Precondition: none of the nodes exists. Any that does is added to the cache.
   record ConfirmGone(SortedSet<String> nodes) implements Action {
-    /// Copies the names.
     public ConfirmGone {
       nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
     }
   }
 
-  /// Reads a node before something is taken away because of what it carries, where no patch of the
-  /// same list tests that: what a leader before did there may not be seen yet.
+  /// Reads a node live before a destructive action that depends on its annotations, because the
+  /// cache may not show a previous leader's writes yet. Not needed after a [PatchNode], which tests
+  /// them itself.
   ///
-  /// Precondition: it stands for the NodeWright as it was seen ([NodeView#unchangedSince]).
-  ///
-  /// @param seen the node as it was decided on
-  /// @param nodeWright whose record decided
+  /// Precondition: the node is unchanged for this NodeWright; see [NodeView#unchangedSince].
   record ConfirmNode(NodeView seen, String nodeWright) implements Action {}
 
-  /// Looks whether somebody else still has a name that a Job or its ConfigMap needs. If not, the
-  /// refusal is forgotten and the create comes again; else it is looked at again later.
+  /// Checks whether another owner's object still has the name that a Job or its ConfigMap needs. If
+  /// not, the conflict is cleared and the create is retried; otherwise the check repeats later.
+  /// Writes nothing.
   ///
-  /// Precondition: none, and nothing is written.
-  ///
-  /// @param refusal that names the object
-  /// @param nodeWright who needs the name
+  /// @param refusal the recorded name conflict
   record LookAtName(Refusal refusal, NodeWrightView nodeWright) implements Action {}
 
-  /// Lists the pods of a node anew, before it is interrupted because it was seen drained.
+  /// Lists a node's pods live before its interrupt, to confirm that the node is drained.
   ///
-  /// Precondition: no pod is there that was not seen. If there is one, the node's pods are watched
-  /// anew.
+  /// Precondition: the node has no pod besides `podsSeen`. Otherwise its pod watch is restarted.
   ///
-  /// @param node the node's name
-  /// @param podsSeen UIDs of the pods that were seen there
+  /// @param podsSeen UIDs of the node's pods in the snapshot
   record ConfirmPods(String node, SortedSet<String> podsSeen) implements Action {
-    /// Copies the UIDs.
     public ConfirmPods {
       podsSeen = Collections.unmodifiableSortedSet(new TreeSet<>(podsSeen));
     }
   }
 
-  /// Puts the runtime-required taint on a node, with the mark that this was done.
+  /// Adds the runtime-required taint to a node, with an annotation that records this. Taints that
+  /// others added concurrently are kept. A rejection is reported as an event on the node.
   ///
-  /// Precondition: the node's UID; of a node that carried nothing of ours, that it has no such
-  /// mark. Taints of others that were added meanwhile stay. A refusal is told on the node.
-  ///
-  /// @param seen the node as it was decided on
-  /// @param nodeWright on whose behalf
-  /// @param taint the configured taint
+  /// Precondition: the node's UID. A node that had none of our annotations must still lack that
+  /// one.
   record TaintNode(NodeView seen, NodeWrightView nodeWright, Taint taint) implements Action {}
 
-  /// Sets the two node conditions of a NodeWright, or takes them away.
+  /// Sets or removes a NodeWright's two conditions on a node. Precondition: the node's UID.
   ///
-  /// Precondition: the node's UID.
-  ///
-  /// @param seen the node as it was decided on
-  /// @param nodeWright whose conditions
-  /// @param wanted both conditions; [NodeView.NodeConditions#NONE] takes them away
+  /// @param wanted [NodeView.NodeConditions#NONE] removes both
   record SetNodeConditions(NodeView seen, String nodeWright, NodeView.NodeConditions wanted)
       implements Action {}
 
-  /// Writes the node-metadata ConfigMap from the node as it is then, after any patch before it in
-  /// the list; created when absent.
+  /// Creates or updates the node-metadata ConfigMap from the current Node, including any patch
+  /// earlier in the sequence.
   ///
-  /// Precondition: the node's UID, and that the NodeWright's record on it is the one that was seen,
-  /// or that this list has just written: what follows in the list may rest on it.
+  /// Precondition: the node's UID, and the NodeWright's state on it is that of `seen` or was just
+  /// written by this sequence. Later actions in the sequence may rely on this check.
   ///
-  /// @param seen the node as it was decided on
-  /// @param owner the NodeWright that owns the ConfigMap
-  /// @param packages fingerprint of the packages that it tells of, kept beside them
+  /// @param packages a fingerprint of the packages that the ConfigMap describes, which is stored
+  ///   with it
   record WriteNodeMetadata(NodeView seen, NodeWrightView owner, String packages) implements Action {
 
-    /// The node's name.
     public String node() {
       return seen.name();
     }
 
-    /// The node's UID.
     public String nodeUid() {
       return seen.uid();
     }
@@ -130,78 +108,59 @@ public sealed interface Action {
   /// Deletes a node-metadata ConfigMap. Precondition: its UID.
   record DeleteNodeMetadata(MetadataView seen) implements Action {}
 
-  /// Creates the Job of a stage. A Job of ours under the same name is success.
-  ///
-  /// @param job what it has to do
+  /// Creates the Job for a stage. Also succeeds if we already own a Job with that name.
   record CreateStageJob(StageJob job) implements Action {}
 
-  /// Creates the Job of an interrupt. A Job of ours under the same name is success.
-  ///
-  /// @param job what it has to do
+  /// Creates the Job for an interrupt. Also succeeds if we already own a Job with that name.
   record CreateInterruptJob(InterruptJob job) implements Action {}
 
-  /// Ends an interrupt Job for its restarts: its bound is lowered, so that the Job controller fails
-  /// it. Precondition: its UID.
+  /// Fails an interrupt Job that has exhausted its restarts, by lowering its `backoffLimit`.
+  /// Precondition: its UID.
   ///
-  /// @param seen the Job as it was decided on
-  /// @param restarts the count at the verdict
-  /// @param cause why its container failed last; may be empty
+  /// @param cause the container's last error; may be empty
   record EndInterruptJob(JobFacts seen, int restarts, String cause) implements Action {}
 
-  /// Evicts a pod. A refusal by a budget is no failure and is remembered; another error is told,
-  /// and the next pass tries again. Precondition: the pod's UID; that it is gone is success.
+  /// Evicts a pod. A denial by a PodDisruptionBudget is recorded for the next snapshot. Any other
+  /// error also emits an event, and a later reconcile retries. Precondition: the pod's UID. A pod
+  /// that is already gone counts as success.
   ///
-  /// @param pod which pod
-  /// @param node where it is
-  /// @param nodeWright on whose behalf
-  /// @param grace of the pod; negative for the pod's own
+  /// @param grace the grace period; negative to use the pod's own
   record EvictPod(PodRef pod, NodeView node, NodeWrightView nodeWright, Duration grace)
       implements Action {}
 
-  /// Deletes a pod, whatever its budget says. Otherwise as [EvictPod].
+  /// Like [EvictPod], but deletes the pod, which bypasses its PodDisruptionBudget.
   ///
-  /// @param pod which pod
-  /// @param node where it is
-  /// @param nodeWright on whose behalf
-  /// @param grace of the pod; negative for the pod's own
+  /// @param grace the grace period; negative to use the pod's own
   record DeletePod(PodRef pod, NodeView node, NodeWrightView nodeWright, Duration grace)
       implements Action {}
 
-  /// Asks with a dry-run eviction whether a pod may be disrupted. A refusal or an error is
-  /// remembered and ends the list.
+  /// Checks with a dry-run eviction whether a pod may be disrupted. A denial or an error is
+  /// recorded and ends the action sequence.
   record CheckEviction(PodRef pod, NodeView node, NodeWrightView nodeWright) implements Action {}
 
-  /// Deletes a Job, foreground. Precondition: its UID.
+  /// Deletes a Job with foreground propagation. Precondition: its UID.
   ///
-  /// @param seen the Job as it was decided on
-  /// @param why for the log
+  /// @param why the reason to log
   record DeleteJob(JobFacts seen, String why) implements Action {}
 
   /// Suspends or resumes a Job. Precondition: its UID.
-  ///
-  /// @param seen the Job as it was decided on
-  /// @param suspend the wanted value
   record SuspendJob(JobFacts seen, boolean suspend) implements Action {}
 
-  /// Marks a finished Job as recorded and sets its time to live, in one write. Precondition: its
-  /// UID.
-  ///
-  /// @param seen the Job as it was decided on
-  /// @param ttl how long it is kept
+  /// Marks a finished Job's result as recorded and sets its `ttlSecondsAfterFinished`, in one
+  /// write. Precondition: its UID.
   record MarkJobProcessed(JobFacts seen, Duration ttl) implements Action {}
 
-  /// Notes on a Job that something about it was told, so that it is told once. Precondition: its
-  /// UID.
+  /// Records on a Job which of its problems have been reported, so that each event is emitted once.
+  /// Precondition: its UID.
   ///
-  /// @param seen the Job as it was decided on
-  /// @param notes what was told, with what was told of it before
+  /// @param notes all notes, including the existing ones
   record NoteOnJob(JobFacts seen, SortedSet<String> notes) implements Action {
-    /// Copies the notes.
     public NoteOnJob {
       notes = Collections.unmodifiableSortedSet(new TreeSet<>(notes));
     }
 
-    /// Whether the executor should complete the note from the Job's `FailedCreate` events.
+    /// Whether the controller should add the message of the Job's `FailedCreate` events to the
+    /// notes.
     public boolean wantsPodRejection() {
       return !PodRejection.of(notes).equals(PodRejection.of(seen.notes()));
     }
@@ -213,87 +172,68 @@ public sealed interface Action {
     }
   }
 
-  /// Deletes an archived attempt. Precondition: the Pod's UID.
-  ///
-  /// @param pod its name
-  /// @param uid its UID
+  /// Deletes a failed pod of a Job that is still retrying. Precondition: the pod's UID.
   record PruneAttempt(String pod, String uid) implements Action {}
 
-  /// Creates a package's ConfigMap with the data of the spec.
-  ///
-  /// @param owner the NodeWright
-  /// @param spec the package
+  /// Creates a package's ConfigMap with the data from the spec.
   record CreateConfigMap(NodeWrightView owner, PackageSpec spec) implements Action {}
 
-  /// Stores the claim on `SKYHOOK_NODE_ORDER` 0. Precondition: the ConfigMap's resource version.
+  /// Records on a package's ConfigMap which node gets `SKYHOOK_NODE_ORDER` 0. Precondition: the
+  /// ConfigMap's resourceVersion.
   record ClaimFirstNode(ConfigMapView seen, FirstNode claim) implements Action {}
 
-  /// Marks a package's ConfigMap as about to change. Precondition: its resource version. The engine
-  /// no longer returns this action.
-  ///
-  /// @param seen the ConfigMap as it was decided on
+  /// Annotates a package's ConfigMap as about to change. Precondition: its resourceVersion. The
+  /// engine no longer returns this action.
   record OpenConfigGate(ConfigMapView seen) implements Action {}
 
-  /// Replaces the data of a package's ConfigMap, and removes the mark of [OpenConfigGate] if there
-  /// is one. Precondition: its resource version.
-  ///
-  /// @param seen the ConfigMap as it was decided on
-  /// @param owner the NodeWright
-  /// @param spec the package
+  /// Replaces the data of a package's ConfigMap, and removes any annotation left by
+  /// [OpenConfigGate]. Precondition: its resourceVersion.
   record ReplaceConfigMap(ConfigMapView seen, NodeWrightView owner, PackageSpec spec)
       implements Action {}
 
-  /// Removes the owner of a package's ConfigMap, so that the garbage collector leaves it alone.
-  /// Precondition: its resource version.
+  /// Removes the owner reference of a package's ConfigMap, so that it is not garbage collected.
+  /// Precondition: its resourceVersion.
   record OrphanConfigMap(ConfigMapView seen) implements Action {}
 
   /// Deletes a package's ConfigMap. Precondition: its UID.
   record DeleteConfigMap(ConfigMapView seen) implements Action {}
 
-  /// Adds our finalizer to a NodeWright. Precondition: its UID and resource version.
+  /// Adds our finalizer to a NodeWright. Precondition: its UID and resourceVersion.
   record AddFinalizer(NodeWrightView seen) implements Action {}
 
-  /// Removes our finalizer from a NodeWright. Precondition: its UID and resource version.
+  /// Removes our finalizer from a NodeWright. Precondition: its UID and resourceVersion.
   record RemoveFinalizer(NodeWrightView seen) implements Action {}
 
-  /// Stamps the operator's version on a NodeWright. Precondition: its UID and resource version.
+  /// Sets a NodeWright's `version` annotation to the operator's version. Precondition: its UID and
+  /// resourceVersion.
   record StampVersion(NodeWrightView seen, String version) implements Action {}
 
-  /// Records the stopped compartments in an annotation. Precondition: the NodeWright's UID and
-  /// resource version.
+  /// Records in an annotation which compartments have stopped their rollout. Precondition: the
+  /// NodeWright's UID and resourceVersion.
   ///
   /// @param stopped consecutive failed batches by compartment; empty removes the annotation
   record RecordStops(NodeWrightView seen, SortedMap<String, Integer> stopped) implements Action {
-    /// Copies the map.
     public RecordStops {
       stopped = ByName.copyOf(stopped);
     }
   }
 
-  /// Publishes a NodeWright's status. Precondition: its UID and resource version; skipped when what
-  /// is stored is the same.
+  /// Writes a NodeWright's status, unless it equals the stored one. Precondition: its UID and
+  /// resourceVersion.
   ///
-  /// @param seen the NodeWright as it was decided on
-  /// @param status what to store
-  /// @param urgent whether anything waits for it (membership, batches, roll-up, conditions); copies
-  ///   of node records alone are not urgent and may be written less often
+  /// @param urgent whether anything waits for the write, as for a change of batch membership, the
+  ///   overall status or a condition; other writes may be deferred and coalesced
   record WriteStatus(NodeWrightView seen, PublishedStatus status, boolean urgent)
       implements Action {}
 
-  /// Records an event. Never a precondition for anything.
-  ///
-  /// @param event what is told
+  /// Emits a Kubernetes event. Its failure never ends the sequence.
   record RecordEvent(Event event) implements Action {}
 
-  /// An event of `events.k8s.io/v1`.
+  /// An `events.k8s.io/v1` Event.
   ///
-  /// @param regarding whom it is on
-  /// @param related the other one of node and NodeWright
-  /// @param warning type `Warning`, else `Normal`
-  /// @param reason one word
-  /// @param action one word
-  /// @param note for people; cut to 1024 bytes of UTF-8 by the writer
-  /// @param at when
+  /// @param related the NodeWright for an event about a node, and vice versa
+  /// @param warning true for the type `Warning`, false for `Normal`
+  /// @param note the message, which is truncated to 1024 UTF-8 bytes when written
   record Event(
       Subject regarding,
       Subject related,
@@ -303,18 +243,15 @@ public sealed interface Action {
       String note,
       Instant at) {}
 
-  /// Whom an event is on.
+  /// The object that an event refers to.
   sealed interface Subject {
-    /// A node.
     record OfNode(String name, String uid) implements Subject {}
 
-    /// A NodeWright.
     record OfNodeWright(String name, String uid) implements Subject {}
 
-    /// A MaintenancePolicy.
     record OfMaintenancePolicy(String name, String uid) implements Subject {}
 
-    /// Nobody: an event without a related object.
+    /// No object, for an event without `related`.
     record Nobody() implements Subject {}
   }
 }

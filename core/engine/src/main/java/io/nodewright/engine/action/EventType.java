@@ -169,18 +169,18 @@ public enum EventType {
     return reason;
   }
 
-  /// Empty if each event has its own.
+  /// The events' `action`; empty if it varies from event to event.
   public String action() {
     return action;
   }
 
-  /// An event of this type.
+  /// Creates an event of this type.
   public Action.Event event(
       Action.Subject regarding, Action.Subject related, String note, Instant at) {
     return event(action, regarding, related, note, at);
   }
 
-  /// An event of a type whose action varies.
+  /// Creates an event of a type whose `action` varies.
   public Action.Event event(
       String eventAction,
       Action.Subject regarding,

@@ -13,19 +13,17 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// An interrupt that a Job has to run on a node, for one or several packages.
+/// The inputs for a Job that runs one interrupt on a node, for one or more packages.
 ///
-/// @param key the host's package, stage `interrupt` or `uninstall-interrupt`, and the node
-/// @param interrupt what runs, merged
-/// @param covers packages that it satisfies, the host among them
-/// @param nodeWrightUid UID of the owner
-/// @param generation of the NodeWright
-/// @param host the hosting package as wanted
-/// @param nodeOrder value of `SKYHOOK_NODE_ORDER`
-/// @param allowance restarts that it may spend; negative for none, as a reboot has
-/// @param deadline bound of the whole Job; zero for none
-/// @param additionalTolerations of the NodeWright, in spec order
-/// @param resourceId value of `SKYHOOK_RESOURCE_ID`, under which a host runs it once
+/// @param key has the hosting package, and the stage `interrupt` or `uninstall-interrupt`
+/// @param interrupt the merged interrupt of all covered packages
+/// @param covers the packages whose interrupt this Job performs, including `host`
+/// @param generation the NodeWright's generation
+/// @param host the package whose settings the Job uses
+/// @param nodeOrder the value of `SKYHOOK_NODE_ORDER`
+/// @param allowance the restart limit; negative for no limit, as for a reboot
+/// @param deadline the timeout of the whole Job; zero for none
+/// @param resourceId the value of `SKYHOOK_RESOURCE_ID`; the agent runs an interrupt once per ID
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record InterruptJob(
@@ -41,7 +39,7 @@ public record InterruptJob(
     List<Toleration> additionalTolerations,
     String resourceId) {
 
-  /// An interrupt that is identified by its generation alone.
+  /// Derives the resource ID from the NodeWright's generation and the package.
   public InterruptJob(
       JobKey key,
       Interrupt.Of interrupt,
@@ -67,7 +65,6 @@ public record InterruptJob(
         ResourceId.ofPackage(key.nodeWright(), nodeWrightUid, generation, key.ref()));
   }
 
-  /// Copies the collections.
   public InterruptJob {
     if (!key.stage().isInterrupt()) {
       throw new IllegalStateException("a package stage is no interrupt: " + key);

@@ -2,14 +2,12 @@ package io.nodewright.engine.action;
 
 import java.util.List;
 
-/// What is done for one node, in order; the first action that fails ends the list for this pass.
+/// The action sequence for one node. The actions run in order, up to the first that fails.
 ///
-/// @param node the node's name, which need not exist any more
-/// @param inProgress whether the node was at work before: such lists are started before lists that
-///   begin new work
-/// @param actions in order; never empty
+/// @param node the node's name; the node may have been deleted
+/// @param inProgress whether work on the node has already begun, which gives the sequence priority
+/// @param actions never empty
 public record NodeActions(String node, boolean inProgress, List<Action> actions) {
-  /// Copies the actions.
   public NodeActions {
     actions = List.copyOf(actions);
   }

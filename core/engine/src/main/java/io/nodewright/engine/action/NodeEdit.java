@@ -17,112 +17,109 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// One change of what a node carries of a NodeWright.
+/// One change to a node's annotations, labels, taints or cordon. In the keys, `<nw>` stands for the
+/// NodeWright's name.
 public sealed interface NodeEdit {
 
-  /// Changes members of `nodeState_<nw>`; the others stay as they are.
+  /// Updates package records in the annotation `nodeState_<nw>`, leaving the others unchanged.
   ///
   /// @param put new or changed records
-  /// @param remove members that go; when none is left the annotation stays as `{}`
+  /// @param remove records to remove; if none is left, the annotation stays as `{}`
   record PutRecords(SortedMap<PackageRef, PackageRecord> put, SortedSet<PackageRef> remove)
       implements NodeEdit {
-    /// Copies the collections.
     public PutRecords {
       put = Collections.unmodifiableSortedMap(new TreeMap<>(put));
       remove = Collections.unmodifiableSortedSet(new TreeSet<>(remove));
     }
   }
 
-  /// Sets annotation and label `status_<nw>`.
+  /// Sets the annotation and the label `status_<nw>`.
   record PutStatus(Status status) implements NodeEdit {}
 
-  /// Sets annotation `version_<nw>`.
+  /// Sets the annotation `version_<nw>`.
   record PutVersion(String version) implements NodeEdit {}
 
   /// Sets labels that all NodeWrights share.
   ///
   /// @param labels by key; `NodeRecord.ABSENT` removes one
-  /// @param at recorded if the node becomes bootstrapped
+  /// @param at the time to record if this edit marks the node as bootstrapped
   record Relabel(SortedMap<String, String> labels, Instant at) implements NodeEdit {
-    /// Copies the labels.
     public Relabel {
       labels = ByName.copyOf(labels);
     }
   }
 
-  /// Makes the node unschedulable and writes `cordon_<nw>`, whichever of both is missing.
+  /// Makes the node unschedulable and adds the annotation `cordon_<nw>`. Either may already be set.
   record Cordon() implements NodeEdit {}
 
-  /// Takes `cordon_<nw>` off the node. Rests on keys that are *not* there: the write names the
-  /// version of the node that was read, and fails when the holders of the cordon have changed.
+  /// Removes the annotation `cordon_<nw>`. This depends on other keys being absent, so the patch
+  /// tests the node's resourceVersion, and fails if the owners of the cordon have changed.
   ///
-  /// @param uncordon whether the node becomes schedulable
+  /// @param uncordon whether the node also becomes schedulable
   record ReleaseCordon(boolean uncordon) implements NodeEdit {}
 
   /// Adds the autoscalers' do-not-remove annotations that are missing, and records which.
   record PreventScaleDown() implements NodeEdit {}
 
-  /// Removes what [PreventScaleDown] added. Conditional in the same way as [ReleaseCordon].
+  /// Removes the annotations that [PreventScaleDown] added. Has the same precondition as
+  /// [ReleaseCordon].
   record AllowScaleDown() implements NodeEdit {}
 
-  /// Takes `runtimeRequiredCordon` off a node that somebody has made schedulable.
+  /// Removes the annotation `runtimeRequiredCordon` from a node that someone has uncordoned.
   record UnmarkPersistentCordon() implements NodeEdit {}
 
-  /// Makes the node unschedulable and writes `runtimeRequiredCordon`, whichever of both is missing.
+  /// Makes the node unschedulable and adds the annotation `runtimeRequiredCordon`. Either may
+  /// already be set.
   record PlacePersistentCordon() implements NodeEdit {}
 
-  /// Takes these taints off the node, each as it was seen; others stay, whoever adds or removes
-  /// them meanwhile.
+  /// Removes exactly these taints. Concurrent changes to other taints are preserved.
   ///
-  /// @param taints in the order of the node; never empty
+  /// @param taints in their order on the node; never empty
   record RemoveTaints(List<Taint> taints) implements NodeEdit {
-    /// Copies the taints.
     public RemoveTaints {
       taints = List.copyOf(taints);
     }
   }
 
-  /// Sets `rebooted_<nw>`.
+  /// Sets the annotation `rebooted_<nw>`.
   ///
   /// @param resourceId identifies the packages that the node has rebooted with
   record PutRebooted(String resourceId) implements NodeEdit {}
 
-  /// Sets `managed_<nw>`.
+  /// Sets the annotation `managed_<nw>`, a copy of the package records that survives a reset.
   record PutManaged(NodeState.Known state) implements NodeEdit {}
 
-  /// Sets `rollout_<nw>`; [RolloutRecord#NONE] removes it.
+  /// Sets the annotation `rollout_<nw>`; [RolloutRecord#NONE] removes it.
   record PutRollout(RolloutRecord rollout) implements NodeEdit {}
 
-  /// Sets `unverified`, which all NodeWrights share; an empty map removes it.
+  /// Sets the annotation `unverified`, which lists the node's pending health checks for all
+  /// NodeWrights. An empty map removes it.
   record PutUnverified(SortedMap<String, Verification> policies) implements NodeEdit {
-    /// Copies the map.
     public PutUnverified {
       policies = ByName.copyOf(policies);
     }
   }
 
-  /// Sets `drainStart_<nw>`.
+  /// Sets the annotation `drainStart_<nw>`.
   record PutDrainStart(Instant start) implements NodeEdit {}
 
-  /// Sets `drainBlocked_<nw>`.
+  /// Sets the annotation `drainBlocked_<nw>`.
   ///
   /// @param blockers sorted; never empty
   record PutDrainBlocked(List<DrainBlocker> blockers) implements NodeEdit {
-    /// Copies the blockers.
     public PutDrainBlocked {
       blockers = List.copyOf(blockers);
     }
   }
 
-  /// Takes exactly these keys of the NodeWright off the node.
+  /// Removes these annotations and labels of the NodeWright from the node.
   record Remove(SortedSet<Key> keys) implements NodeEdit {
-    /// Copies the keys.
     public Remove {
       keys = Collections.unmodifiableSortedSet(new TreeSet<>(keys));
     }
   }
 
-  /// The per-NodeWright keys on a node.
+  /// The annotations and labels that each NodeWright has on a node.
   enum Key {
     STATE,
     STATUS,

@@ -10,20 +10,18 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// A package stage that a Job has to run: all that its object is built from, beside the operator's
-/// settings.
+/// The inputs, besides the operator's settings, for a Job that runs one stage of a package on a
+/// node.
 ///
-/// @param key what it is for; also its name
-/// @param nodeWrightUid UID of the owner
-/// @param generation of the NodeWright
-/// @param spec the package as wanted
-/// @param nodeOrder value of `SKYHOOK_NODE_ORDER`
-/// @param timeout bound of one attempt; zero for none
+/// @param key also determines the Job's name
+/// @param generation the NodeWright's generation
+/// @param nodeOrder the value of `SKYHOOK_NODE_ORDER`
+/// @param timeout the timeout of one attempt; zero for none
 /// @param backoffLimit retries after the first attempt
-/// @param additionalTolerations of the NodeWright, in spec order
 /// @param configKeys keys of the package's ConfigMap, each mounted as one file
-/// @param heldConfig whether `spec` has an earlier generation's config, because an edit is held
-/// @param ignoreMarkers whether the agent must run steps that it has marked as done
+/// @param heldConfig whether `spec` has an earlier generation's config, because a `configMap` edit
+///   is held back
+/// @param ignoreMarkers whether the agent must rerun steps that it has marked as done
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record StageJob(
@@ -39,7 +37,7 @@ public record StageJob(
     boolean heldConfig,
     boolean ignoreMarkers) {
 
-  /// A stage with the spec's config, whose agent decides which steps to skip.
+  /// A stage with `heldConfig` and `ignoreMarkers` both false.
   public StageJob(
       JobKey key,
       String nodeWrightUid,
@@ -64,7 +62,6 @@ public record StageJob(
         false);
   }
 
-  /// Copies the collections.
   public StageJob {
     additionalTolerations = List.copyOf(additionalTolerations);
     configKeys = Collections.unmodifiableSortedSet(new TreeSet<>(configKeys));

@@ -1,6 +1,5 @@
-/// What may be done: one record per effect, with what it was decided on. The executor, the
-/// simulator and every renderer handle each case; a new effect is a new record and the compiler
-/// shows each place.
+/// The operations that the engine can request, as data: one record for each. The controller and the
+/// CLI switch over all of them, so the compiler shows every place that must handle a new one.
 @NullMarked
 package io.nodewright.engine.action;
 

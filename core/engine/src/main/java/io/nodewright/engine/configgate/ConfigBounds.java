@@ -4,18 +4,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// What the API server takes as the data of a ConfigMap. Data that it would refuse is held before
-/// any node is set back for it.
+/// The API server's limits on ConfigMap data. An edit that exceeds them is held back before it
+/// affects any node.
 public final class ConfigBounds {
 
-  /// Most bytes of data in one ConfigMap.
   static final int MOST_BYTES = 1024 * 1024;
 
   private static final int LONGEST_KEY = 253;
 
   private ConfigBounds() {}
 
-  /// What is wrong with the data, for people; empty when nothing is.
+  /// A message that says why the API server would reject the data; empty if it is valid.
   public static Optional<String> problem(SortedMap<String, String> data) {
     long bytes = 0;
     for (Map.Entry<String, String> entry : data.entrySet()) {

@@ -5,13 +5,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What differs between the data that a package's ConfigMap delivers and the data that the spec
-/// wants.
+/// Compares the data in a package's ConfigMap with the data in the spec.
 public final class ConfigDifference {
 
   private ConfigDifference() {}
 
-  /// Keys that are added, removed, or have another value.
+  /// The keys that were added, removed or changed.
   public static SortedSet<String> keys(
       SortedMap<String, String> delivered, SortedMap<String, String> wanted) {
     SortedSet<String> keys = new TreeSet<>();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// @deprecated use [io.nodewright.engine.lifecycle.ConfigChecksum]
 @Deprecated
 public final class ConfigDigest {
-  /// Bounds the node annotation. A key that is not listed counts as changed.
+  /// Limits the size of the node annotation. A key that is not listed counts as changed.
   private static final int MAX_LISTED_KEYS = 32;
 
   private ConfigDigest() {}

@@ -6,16 +6,14 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import java.util.Optional;
 
-/// One selected node, as far as the gate of one package looks at it.
+/// One selected node, as [GateStep] sees it for one package.
 ///
-/// @param name its name
-/// @param unreadable its record cannot be read
-/// @param uninstalling the package is in its uninstall cycle there
-/// @param erroring the package fails there at `config` or later
-/// @param done the package is done there, or counts no more because it is uninstalled
-/// @param atWork an unfinished Job of the package is there
-/// @param reset the package stands there as the change needs it, and nothing of its Jobs is left
-///   that ran with the old data
+/// @param unreadable whether its state annotation cannot be parsed
+/// @param erroring whether the package is erroring at `config` or later
+/// @param done whether the package is done or uninstalled
+/// @param atWork whether the package has an unfinished Job on the node
+/// @param reset whether the package is ready for the new config, and no Job that ran with the old
+///   data is left
 /// @deprecated see [GateStep]
 @Deprecated
 public record GateNode(
@@ -27,13 +25,10 @@ public record GateNode(
     boolean atWork,
     boolean reset) {
 
-  /// A node whose record can be read.
+  /// A node whose state annotation can be parsed.
   ///
-  /// @param name its name
-  /// @param standing how the package stands there
-  /// @param done the package is done there
-  /// @param atWork an unfinished Job of the package is there
-  /// @param oldJobs Jobs of the package at `config` or later are there, or may be on their way
+  /// @param atWork whether the package has an unfinished Job on the node
+  /// @param oldJobs whether Jobs of the package at `config` or later exist, or may be about to
   public static GateNode of(
       String name, Standing standing, boolean done, boolean atWork, boolean oldJobs) {
     return new GateNode(
@@ -46,34 +41,33 @@ public record GateNode(
         standing.reset() && !(standing.configured() && oldJobs));
   }
 
-  /// A node whose record cannot be read.
+  /// A node whose state annotation cannot be parsed.
   public static GateNode unreadable(String name) {
     return new GateNode(name, true, false, false, false, false, false);
   }
 
-  /// Whether the data that a stage runs with matters: `config` and what follows it.
+  /// Whether the stage reads the config data, as `config` and all later stages do.
   public static boolean usesConfig(Stage stage) {
     return !stage.before(Stage.CONFIG);
   }
 
-  /// The record that the change makes of that one: the same one when it need not change.
+  /// The record moved back to `config`, or unchanged if it has not reached that stage.
   public static PackageRecord reset(PackageRecord record, PackageSpec spec) {
     return usesConfig(record.stage()) ? record.movedTo(Stage.CONFIG, spec) : record;
   }
 
-  /// How a package stands on a node.
+  /// The state of a package on a node, as far as a config change depends on it.
   ///
-  /// @param uninstalling in the uninstall cycle
-  /// @param erroring erroring at `config` or later
-  /// @param configured recorded at `config` or later
-  /// @param reset recorded as [GateNode#reset(PackageRecord, PackageSpec)] makes it, or not at all
+  /// @param erroring whether it is erroring at `config` or later
+  /// @param configured whether its stage is `config` or later
+  /// @param reset whether it has no record, or one that [GateNode#reset(PackageRecord,
+  ///   PackageSpec)] leaves unchanged
   public record Standing(
       boolean uninstalling, boolean erroring, boolean configured, boolean reset) {
 
-    /// Nothing is recorded.
+    /// The package has no record on the node.
     public static final Standing ABSENT = new Standing(false, false, false, true);
 
-    /// As that record says.
     public static Standing of(PackageRecord record, PackageSpec spec) {
       boolean configured = usesConfig(record.stage());
       return new Standing(
@@ -83,7 +77,6 @@ public record GateNode(
           GateNode.reset(record, spec).equals(record));
     }
 
-    /// As that record says, if there is any.
     static Standing of(Optional<PackageRecord> record, PackageSpec spec) {
       return record.map(known -> of(known, spec)).orElse(ABSENT);
     }

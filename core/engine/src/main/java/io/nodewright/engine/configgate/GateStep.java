@@ -6,71 +6,65 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// What is to be done next about the config of one package.
+/// The next step in delivering a `configMap` edit of one package.
 ///
 /// @deprecated the engine delivers an edit in one write, and each node compares its own digest
 @Deprecated
 public sealed interface GateStep {
 
-  /// Nothing: the delivered data is the wanted data.
+  /// Nothing to do: the ConfigMap matches the spec.
   record Idle() implements GateStep {}
 
-  /// The change has reached every node: its keys are forgotten.
+  /// Clear the stored list of changed keys, because the edit has reached every node.
   record Forget() implements GateStep {}
 
-  /// The change waits.
+  /// The edit has to wait.
   ///
-  /// @param keys that differ
-  /// @param why for people
-  /// @param release what would release it, for people; empty when it goes by itself
+  /// @param keys the changed keys
+  /// @param why the cause, as a message
+  /// @param release the remedy; empty if the wait ends by itself
   record Held(SortedSet<String> keys, String why, String release) implements GateStep {
-    /// Copies the keys.
     public Held {
       keys = new TreeSet<>(keys);
     }
   }
 
-  /// The gate opens: that is marked on the ConfigMap, where whoever comes next finds it.
+  /// Begin the delivery by annotating the ConfigMap, so that it continues after a restart.
   record Open() implements GateStep {}
 
-  /// The changed keys are to be stored.
+  /// Store the changed keys.
   ///
-  /// @param keys stored ones and changed ones
+  /// @param keys the keys stored earlier, plus the newly changed ones
   record Remember(SortedSet<String> keys) implements GateStep {
-    /// Copies the keys.
     public Remember {
       keys = new TreeSet<>(keys);
     }
   }
 
-  /// Nodes are to be set back to `config`.
-  ///
-  /// @param nodes that are not yet
+  /// Move these nodes back to `config`.
   record Reset(List<String> nodes) implements GateStep {
-    /// Copies the nodes.
     public Reset {
       nodes = List.copyOf(nodes);
     }
   }
 
-  /// All nodes are set back: the data is to be replaced.
+  /// Replace the ConfigMap's data, now that all nodes are back at `config`.
   ///
-  /// @param keys that change
+  /// @param keys the changed keys
   record Deliver(SortedSet<String> keys) implements GateStep {
-    /// Copies the keys.
     public Deliver {
       keys = new TreeSet<>(keys);
     }
   }
 
-  /// What the gate looks at.
+  /// The inputs of [GateStep#of].
   ///
-  /// @param holdsAll why nothing may change for the NodeWright as a whole; empty when it may
-  /// @param release what would end that, for people
-  /// @param open whether the gate is marked as open
-  /// @param difference keys that differ
-  /// @param stored keys whose change is being rolled out, as stored
-  /// @param nodes the selected ones
+  /// @param holdsAll why the whole NodeWright is held; empty if it is not
+  /// @param release the remedy for `holdsAll`
+  /// @param open whether the ConfigMap is annotated as about to change
+  /// @param difference the keys in which the ConfigMap differs from the spec
+  /// @param stored the stored keys of the edit that is being rolled out
+  /// @param nodes the selected nodes
   record Facts(
       String holdsAll,
       String release,
@@ -79,12 +73,11 @@ public sealed interface GateStep {
       Collection<String> stored,
       List<GateNode> nodes) {}
 
-  /// The next step.
   static GateStep of(Facts facts) {
     List<GateNode> nodes = facts.nodes();
     if (!facts.open()) {
       if (!facts.stored().isEmpty() && nodes.stream().allMatch(GateNode::done)) {
-        return new Forget(); // a further change opens the gate once this is stored
+        return new Forget(); // any further edit waits until this is stored
       }
       if (facts.difference().isEmpty()) {
         return new Idle();
@@ -114,11 +107,11 @@ public sealed interface GateStep {
         : held(facts, node -> !node.done() || node.atWork(), "the package is not complete on", "");
   }
 
-  /// Once the gate is marked as open, what opened it counts no more: the reset of an erroring node
-  /// takes that evidence away.
+  /// Once the ConfigMap is annotated, the reason for that is not checked again, because resetting
+  /// an erroring node erases it.
   private static GateStep opened(Facts facts) {
     if (facts.difference().isEmpty()) {
-      return new Deliver(facts.difference()); // the change was taken back: this ends its rollout
+      return new Deliver(facts.difference()); // the edit was reverted, which ends its rollout
     }
     if (!facts.stored().containsAll(facts.difference())) {
       SortedSet<String> keys = new TreeSet<>(facts.stored());

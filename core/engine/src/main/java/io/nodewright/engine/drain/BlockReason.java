@@ -2,14 +2,13 @@ package io.nodewright.engine.drain;
 
 import java.util.Optional;
 
-/// Why a pod blocks a drain.
 public enum BlockReason {
   POD_DISRUPTION_BUDGET("PodDisruptionBudget"),
   UNMANAGED_POD("UnmanagedPod"),
   EMPTY_DIR_DATA("EmptyDirData"),
-  /// The request failed for another reason than a budget's refusal.
+  /// The request failed with an error other than a PodDisruptionBudget denial.
   EVICTION_FAILED("EvictionFailed"),
-  /// Its controller puts each replacement on the cordoned node again.
+  /// The pod's controller keeps recreating it on the cordoned node.
   POD_RECREATED("PodRecreated");
 
   private final String word;
@@ -18,12 +17,12 @@ public enum BlockReason {
     this.word = word;
   }
 
-  /// The word as recorded, and as the reason of the condition.
+  /// The value in the node annotation, which is also the reason of the `DrainBlocked` condition.
   public String word() {
     return word;
   }
 
-  /// The reason of that word; empty when there is none.
+  /// Parses a [#word]; empty if it is unknown.
   public static Optional<BlockReason> of(String word) {
     for (BlockReason reason : values()) {
       if (reason.word.equals(word)) {
@@ -33,7 +32,7 @@ public enum BlockReason {
     return Optional.empty();
   }
 
-  /// Whether it is learned by trying to evict the pod, rather than from the pod's spec.
+  /// Whether the reason comes from an eviction attempt, rather than from the pod's spec.
   public boolean fromEviction() {
     return this != UNMANAGED_POD && this != EMPTY_DIR_DATA;
   }

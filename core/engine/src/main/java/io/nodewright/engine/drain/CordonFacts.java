@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Who keeps a node from being scheduled, as a NodeWright sees it.
+/// Who has cordoned a node, from the point of view of one NodeWright.
 ///
-/// @param unschedulable `spec.unschedulable`
-/// @param own whether the NodeWright's own `cordon_<nw>` is there
-/// @param others names of the other NodeWrights whose `cordon_*` is there, alive or not
-/// @param persistent whether `runtimeRequiredCordon` is there
+/// @param own whether this NodeWright's `cordon_<nw>` annotation is present
+/// @param others the other NodeWrights that have such an annotation, including deleted ones
+/// @param persistent whether the annotation `runtimeRequiredCordon` is present
 /// @param claims other field managers that own `spec.unschedulable`
 public record CordonFacts(
     boolean unschedulable,
@@ -19,13 +18,12 @@ public record CordonFacts(
     boolean persistent,
     List<String> claims) {
 
-  /// A cordon that no other field manager claims.
+  /// A cordon that no other field manager owns.
   public CordonFacts(
       boolean unschedulable, boolean own, SortedSet<String> others, boolean persistent) {
     this(unschedulable, own, others, persistent, List.of());
   }
 
-  /// Copies the names.
   public CordonFacts {
     others = Collections.unmodifiableSortedSet(new TreeSet<>(others));
     claims = List.copyOf(claims);

@@ -3,26 +3,24 @@ package io.nodewright.engine.drain;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What becomes of a node's cordon when a NodeWright needs it no more.
+/// What happens to a node's cordon when a NodeWright no longer needs it.
 public sealed interface CordonRelease {
 
-  /// The NodeWright holds none: a foreign cordon stays.
+  /// The NodeWright has no cordon annotation, so any cordon belongs to someone else and stays.
   record Nothing() implements CordonRelease {}
 
-  /// Its annotation goes, the node stays unschedulable for others.
+  /// Remove the NodeWright's annotation, but leave the node cordoned for its other owners.
   ///
-  /// @param heldBy keys of the holders that are left, without prefix
+  /// @param heldBy those owners, as annotation keys without prefix or as field managers
   record Leave(List<String> heldBy) implements CordonRelease {
-    /// Copies the keys.
     public Leave {
       heldBy = List.copyOf(heldBy);
     }
   }
 
-  /// Its annotation goes and the node is schedulable again, in one patch.
+  /// Remove the NodeWright's annotation and uncordon the node, in one patch.
   record Uncordon() implements CordonRelease {}
 
-  /// The release of a node.
   static CordonRelease of(CordonFacts node) {
     if (!node.own()) {
       return new Nothing();

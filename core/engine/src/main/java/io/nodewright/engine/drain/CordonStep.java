@@ -1,24 +1,24 @@
 package io.nodewright.engine.drain;
 
-/// What is done about the cordon when a node is to be emptied. Where anything is written, the drain
-/// waits for a later pass that sees it stored: a replacement of an evicted pod must not land on the
-/// very node whose interrupt is coming, and ownership must survive a crash.
+/// How to cordon a node before its drain. If this takes a write, the drain waits until a later
+/// reconcile sees it stored: the replacement of an evicted pod must not land on the same node, and
+/// ownership of the cordon must survive a crash.
 public sealed interface CordonStep {
 
-  /// The node is made unschedulable, and the own annotation written, in one patch. Also where the
-  /// annotation is there and somebody has uncordoned.
+  /// Make the node unschedulable and add the NodeWright's cordon annotation, in one patch. Also
+  /// used if the annotation is present but someone has uncordoned the node.
   record Cordon() implements CordonStep {}
 
-  /// The own annotation joins a cordon that a NodeWright holds.
+  /// Add the NodeWright's annotation to a cordon that the operator already holds.
   record Join() implements CordonStep {}
 
-  /// The node is cordoned and ours is stored.
+  /// The node is already cordoned, with this NodeWright's annotation.
   record Own() implements CordonStep {}
 
-  /// Somebody else has cordoned it: nothing is written, and it stays cordoned afterwards.
+  /// Someone else has cordoned the node. Nothing is written, and it stays cordoned afterwards.
   record Foreign() implements CordonStep {}
 
-  /// Whether the drain may start in this pass.
+  /// Whether the cordon is already in place, so that the drain may start in this reconcile.
   default boolean holds() {
     return switch (this) {
       case Cordon _, Join _ -> false;
@@ -26,10 +26,9 @@ public sealed interface CordonStep {
     };
   }
 
-  /// The step for a node that is to be emptied.
   static CordonStep of(CordonFacts node) {
     if (!node.unschedulable()) {
-      return new Cordon(); // also when the own annotation is there: somebody uncordoned
+      return new Cordon(); // even if our annotation is present: someone has uncordoned the node
     }
     if (node.own()) {
       return new Own();

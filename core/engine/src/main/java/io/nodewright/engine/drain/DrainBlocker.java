@@ -2,13 +2,10 @@ package io.nodewright.engine.drain;
 
 import java.util.Comparator;
 
-/// A pod that blocks a drain, as recorded on the node. A pod may block for two reasons and is then
+/// A pod that blocks a drain, as recorded on the node. A pod that blocks for two reasons is
 /// recorded twice.
 ///
-/// @param namespace the pod's namespace
-/// @param name the pod's name
-/// @param reason why
-/// @param detail one sentence; a budget's is the API server's, unchanged
+/// @param detail one sentence; for a PodDisruptionBudget, the API server's message
 public record DrainBlocker(String namespace, String name, BlockReason reason, String detail)
     implements Comparable<DrainBlocker> {
 
@@ -33,7 +30,7 @@ public record DrainBlocker(String namespace, String name, BlockReason reason, St
         pod.namespace(), pod.name(), BlockReason.POD_DISRUPTION_BUDGET, message);
   }
 
-  /// Whether it speaks of that pod.
+  /// Whether this blocker has the pod's namespace and name.
   public boolean isOf(PodRef pod) {
     return namespace.equals(pod.namespace()) && name.equals(pod.name());
   }

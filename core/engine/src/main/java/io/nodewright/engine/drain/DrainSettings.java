@@ -2,15 +2,15 @@ package io.nodewright.engine.drain;
 
 import java.time.Duration;
 
-/// `spec.drainConfig` with its semantic defaults.
+/// `spec.drainConfig` with its defaults applied.
 ///
-/// @param disableEviction delete instead of evict
-/// @param deleteEmptyDirData whether pods with `emptyDir` may go
-/// @param force whether pods without a controller may go
-/// @param ignoreDaemonSets whether DaemonSet pods are left alone
-/// @param timeout bound of the whole drain; zero means none
-/// @param gracePeriod grace of each pod; negative means the pod's own
-/// @param volumeDetachTimeout how long a reboot waits for volumes to detach; zero means not at all
+/// @param disableEviction whether to delete pods instead of evicting them
+/// @param deleteEmptyDirData whether pods with an `emptyDir` volume may be removed
+/// @param force whether pods without a controller may be removed
+/// @param ignoreDaemonSets whether DaemonSet pods are left running
+/// @param timeout the timeout of the whole drain; zero for none
+/// @param gracePeriod the grace period of each pod; negative to use the pod's own
+/// @param volumeDetachTimeout how long a reboot waits for volumes to detach; zero for no wait
 public record DrainSettings(
     boolean disableEviction,
     boolean deleteEmptyDirData,
@@ -38,11 +38,11 @@ public record DrainSettings(
         Duration.ofMinutes(2));
   }
 
-  /// What holds where the spec says nothing.
+  /// The settings for a spec without `drainConfig`.
   public static final DrainSettings DEFAULTS =
       new DrainSettings(false, true, true, true, Duration.ZERO, Duration.ofSeconds(-1));
 
-  /// Whether the drain is bounded at all.
+  /// Whether the drain has a timeout.
   public boolean bounded() {
     return timeout.isPositive();
   }

@@ -6,27 +6,26 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/// The annotation `drainStart_<nw>`: RFC 3339, written in UTC with seconds.
+/// Reads and writes the annotation `drainStart_<nw>`, an RFC 3339 time in UTC.
 public final class DrainStart {
 
   private static final int SHORTEST = "2026-01-01T00:00Z".length();
 
   private DrainStart() {}
 
-  /// The time as it is stored: whole seconds, so that it is never after a call of the same pass.
+  /// Truncates to whole seconds, so that the stored start is never later than the first eviction.
   public static Instant of(Instant now) {
     return now.truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /// The text that is stored.
   public static String write(Instant start) {
     return of(start).toString();
   }
 
-  /// Reads a stored text, with any fraction and offset; empty when it is absent or cannot be read,
-  /// and the clock then starts anew.
+  /// Parses the annotation, with any fraction and offset. Empty if it is absent or invalid, in
+  /// which case the drain's timeout starts again.
   public static Optional<Instant> read(String text) {
-    // Nearly always it is absent: no exception is made to learn that.
+    // The annotation is usually absent, so avoid the cost of an exception.
     if (text.length() < SHORTEST) {
       return Optional.empty();
     }

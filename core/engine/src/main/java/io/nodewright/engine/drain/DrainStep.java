@@ -8,22 +8,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// What one pass does to empty a node that is cordoned and past the barrier.
+/// The next step in draining a node that is cordoned and has no protected pods left.
 public sealed interface DrainStep {
 
-  /// How long a node is left alone after a budget refused an eviction there.
+  /// How long a node's evictions back off after a PodDisruptionBudget has denied one.
   Duration PAUSE = Duration.ofSeconds(30);
 
-  /// Nothing is left: stages may start.
+  /// No pod is left to remove, so stages may start.
   record Drained() implements DrainStep {}
 
-  /// Pods are called upon to go, once the start is stored.
+  /// Evict or delete pods, after the drain's start time is stored.
   ///
-  /// @param since when the drain began; now, when nothing is stored yet
-  /// @param evict through the Eviction API
-  /// @param delete past their budgets
-  /// @param awaited already on their way
-  /// @param by blockers that stay recorded until the new attempt is answered
+  /// @param since when the drain began; now, if no start is stored yet
+  /// @param evict pods to remove with the Eviction API
+  /// @param delete pods to delete, bypassing their PodDisruptionBudgets
+  /// @param awaited pods that are already terminating
+  /// @param by blockers that stay recorded until the new attempt has a result
   record Call(
       Instant since,
       List<PodRef> evict,
@@ -31,7 +31,6 @@ public sealed interface DrainStep {
       List<PodRef> awaited,
       List<DrainBlocker> by)
       implements DrainStep {
-    /// Copies the lists.
     public Call {
       evict = List.copyOf(evict);
       delete = List.copyOf(delete);
@@ -40,47 +39,43 @@ public sealed interface DrainStep {
     }
   }
 
-  /// The budgets of pods that tolerate the cordon are asked again whether the node may reboot.
+  /// Repeat the dry-run evictions of pods that tolerate the cordon, to see whether their
+  /// PodDisruptionBudgets now allow the reboot.
   record Checks(Instant since, List<PodRef> pods, List<DrainBlocker> by) implements DrainStep {
-    /// Copies the lists.
     public Checks {
       pods = List.copyOf(pods);
       by = List.copyOf(by);
     }
   }
 
-  /// Nothing is to be called; pods on their way out are waited for.
+  /// Wait for terminating pods. There is nothing left to evict.
   record Awaits(Instant since, List<PodRef> awaited) implements DrainStep {
-    /// Copies the pods.
     public Awaits {
       awaited = List.copyOf(awaited);
     }
   }
 
-  /// Pods that must not be touched hold it; nothing is disrupted on a node that cannot proceed.
+  /// `drainConfig` forbids removing some pods. The drain cannot finish, so no other pod is evicted
+  /// either.
   record Held(Instant since, List<DrainBlocker> by) implements DrainStep {
-    /// Copies the blockers.
     public Held {
       by = List.copyOf(by);
     }
   }
 
-  /// A budget refused a moment ago: the node is left alone until then.
+  /// An eviction was recently denied or failed, so the drain backs off.
   record Pauses(Instant since, List<DrainBlocker> by, Instant until) implements DrainStep {
-    /// Copies the blockers.
     public Pauses {
       by = List.copyOf(by);
     }
   }
 
-  /// The time is over. Nothing is called; it goes on by itself when the pods are gone.
+  /// The drain has timed out. No more pods are evicted, but the node continues if they leave.
   ///
   /// @param since when the drain began
-  /// @param remaining pods that are left
-  /// @param by those of them that are known to block
+  /// @param by the remaining pods that are known to block the drain
   record TimedOut(Instant since, List<PodRef> remaining, List<DrainBlocker> by)
       implements DrainStep {
-    /// Copies the lists.
     public TimedOut {
       remaining = List.copyOf(remaining);
       by = List.copyOf(by);
@@ -112,25 +107,25 @@ public sealed interface DrainStep {
     };
   }
 
-  /// What a node tells of a drain.
+  /// The observed state of a node's drain.
   ///
   /// @param pods all pods on the node
-  /// @param startText the stored start; unreadable or absent counts as none
-  /// @param recorded the stored blockers of this NodeWright
-  /// @param refused evictions that budgets refused on this node, for any NodeWright
+  /// @param startText the `drainStart_<nw>` annotation, which may be absent or invalid
+  /// @param recorded the blockers in this NodeWright's `drainBlocked_<nw>` annotation
+  /// @param refused unsuccessful evictions on this node, by any NodeWright
   record Facts(
       Collection<PodView> pods,
       String startText,
       Collection<DrainBlocker> recorded,
       Collection<Refused> refused) {
-    /// Copies the collections.
     public Facts {
       pods = List.copyOf(pods);
       recorded = List.copyOf(recorded);
       refused = List.copyOf(refused);
     }
 
-    /// Why the pod's last eviction was unsuccessful. An answer takes precedence over the record.
+    /// Why the pod's last eviction was unsuccessful. A response in memory takes precedence over the
+    /// annotation.
     Optional<DrainBlocker> blocker(PodRef pod, String nodeWright) {
       return refused.stream()
           .filter(answer -> answer.nodeWright().equals(nodeWright) && answer.pod().equals(pod))
@@ -159,12 +154,8 @@ public sealed interface DrainStep {
     }
   }
 
-  /// The step of this pass.
-  ///
-  /// @param facts what the node tells
-  /// @param nodeWright on whose behalf
-  /// @param settings read anew in each pass
-  /// @param now of the pass
+  /// Decides the next step. The settings are read in every reconcile, so edits apply to a drain in
+  /// progress.
   static DrainStep of(Facts facts, String nodeWright, DrainSettings settings, Instant now) {
     PodsToGo pods = PodsToGo.of(facts.pods(), settings);
     if (pods.remaining().isEmpty()) {

@@ -8,10 +8,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Words of conditions and events about cordons, barriers and drains that clients match on.
+/// Messages for the conditions and events about cordons, protected pods and drains. Clients match
+/// on their wording.
 public final class DrainTexts {
 
-  /// Longest list of names in a message.
+  /// The most names that a message lists.
   private static final int LISTED = 10;
 
   private static final String NAMES_CUT = "(list truncated; see controller logs)";
@@ -19,15 +20,15 @@ public final class DrainTexts {
 
   private DrainTexts() {}
 
-  /// A summary of nodes with protected pods. Kept as public API; conditions render wait reasons.
+  /// A summary of nodes with protected pods. The engine no longer uses it.
   ///
-  /// @param nodes that protected pods hold, or would hold; not empty
+  /// @param nodes the nodes whose drain is or would be held by protected pods; not empty
   public static String barrier(SortedSet<String> nodes) {
     return "%d %s blocked by non-interrupt pods %s. Waiting."
         .formatted(nodes.size(), nodes.size() == 1 ? "node" : "nodes", names(nodes));
   }
 
-  /// The reason of `DrainBlocked`.
+  /// The reason of the `DrainBlocked` condition.
   ///
   /// @param blockers by node; not empty
   public static String reason(SortedMap<String, List<DrainBlocker>> blockers) {
@@ -38,7 +39,7 @@ public final class DrainTexts {
     return reasons.size() == 1 ? reasons.first() : "MultipleCauses";
   }
 
-  /// A summary of blocked drains. Kept as public API; conditions render wait reasons.
+  /// A summary of blocked drains. The engine no longer uses it.
   ///
   /// @param blockers by node; not empty
   /// @param inScope how many nodes the NodeWright selects
@@ -105,7 +106,7 @@ public final class DrainTexts {
     return "[%s] drained in %s".formatted(nodeWright, shown(took));
   }
 
-  /// What blocks a drain of one node, for a sentence.
+  /// Lists up to ten of a node's drain blockers, for use in a message.
   public static String blockers(Collection<DrainBlocker> blockers) {
     List<String> shown =
         blockers.stream()
@@ -116,13 +117,13 @@ public final class DrainTexts {
     return String.join("; ", shown) + (blockers.size() > LISTED ? " " + DETAIL_CUT : "");
   }
 
-  /// Up to ten pods, then the hint at the log.
+  /// Lists up to ten pods, and notes if the list is truncated.
   public static String pods(Collection<PodRef> pods) {
     List<String> shown = pods.stream().sorted().limit(LISTED).map(PodRef::shown).toList();
     return String.join(", ", shown) + (pods.size() > LISTED ? " " + NAMES_CUT : "");
   }
 
-  /// A duration as people write it: `1h`, `90s` is `1m30s`.
+  /// Formats a duration like `1h` or `1m30s`.
   public static String shown(Duration duration) {
     long seconds = duration.toSeconds();
     String text =

@@ -1,22 +1,22 @@
 package io.nodewright.engine.drain;
 
-/// The cordon that outlives the runtime-required taint. Only somebody outside releases it.
+/// What to do about the cordon of `runtimeRequiredCordonAfter`, which is placed when the
+/// runtime-required taint is removed. The operator never lifts it.
 public sealed interface PersistentCordon {
 
-  /// It stays as it is.
+  /// No change.
   record Nothing() implements PersistentCordon {}
 
-  /// The node is made unschedulable and marked, in the patch that takes the taint away.
+  /// Cordon and annotate the node, in the patch that removes the taint.
   record Place() implements PersistentCordon {}
 
-  /// The mark goes: somebody has made the node schedulable, and it is not cordoned again.
+  /// Remove the annotation, because someone has uncordoned the node. It is not cordoned again.
   record Unmark() implements PersistentCordon {}
 
-  /// What is done about it.
+  /// Decides the step for one node.
   ///
-  /// @param node who keeps it cordoned
-  /// @param asked whether this pass takes the runtime-required taint off the node, and a NodeWright
-  ///   that gates the node asks for the cordon
+  /// @param asked whether this reconcile removes the runtime-required taint, and one of the node's
+  ///   runtime-required NodeWrights asks for the cordon
   static PersistentCordon of(CordonFacts node, boolean asked) {
     if (asked) {
       return new Place();

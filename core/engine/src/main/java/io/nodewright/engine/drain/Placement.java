@@ -10,10 +10,9 @@ import java.util.Map;
 ///
 /// @param terms a node must match one of them
 public record Placement(List<LabelSelector> terms, List<Toleration> tolerations) {
-  /// The value for every other pod.
+  /// The value for pods that do not belong to the operator.
   public static final Placement NONE = new Placement(List.of(), List.of());
 
-  /// Copies the lists.
   public Placement {
     terms = List.copyOf(terms);
     tolerations = List.copyOf(tolerations);

@@ -3,32 +3,31 @@ package io.nodewright.engine.drain;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a drain does about a pod.
+/// How a drain treats a pod.
 public sealed interface PodClass {
 
   /// Neither evicted nor waited for.
   record Ignored() implements PodClass {}
 
-  /// On its way out already: waited for until its object is gone, and never called upon again.
+  /// Already terminating: the drain waits until the pod is gone, and does not evict it again.
   record Awaited() implements PodClass {}
 
-  /// Must not be touched, by the spec's own wish: the node cannot be drained.
+  /// `drainConfig` forbids removing the pod, so the node cannot be drained.
   ///
   /// @param why one or two reasons
   record Blocks(List<DrainBlocker> why) implements PodClass {
-    /// Copies the reasons.
     public Blocks {
       why = List.copyOf(why);
     }
   }
 
-  /// Deleted, whatever its budget says.
+  /// Deleted, bypassing its PodDisruptionBudget.
   record Deleted() implements PodClass {}
 
-  /// Evicted, if its budget allows.
+  /// Evicted, if its PodDisruptionBudget allows.
   record Evicted() implements PodClass {}
 
-  /// The class of a pod: the first row that holds wins.
+  /// Classifies a pod. The first rule that matches applies.
   static PodClass of(PodView pod, DrainSettings settings) {
     if (pod.finished()) {
       return new Ignored();

@@ -2,11 +2,7 @@ package io.nodewright.engine.drain;
 
 import java.util.Comparator;
 
-/// One pod; a later one of the same name has another UID.
-///
-/// @param namespace its namespace
-/// @param name its name
-/// @param uid its UID
+/// Identifies a pod. A later pod with the same name has another UID.
 public record PodRef(String namespace, String name, String uid) implements Comparable<PodRef> {
 
   private static final Comparator<PodRef> ORDER =
@@ -14,7 +10,7 @@ public record PodRef(String namespace, String name, String uid) implements Compa
           .thenComparing(PodRef::name)
           .thenComparing(PodRef::uid);
 
-  /// The form of messages, `namespace/name`.
+  /// `namespace/name`, for messages.
   public String shown() {
     return namespace + "/" + name;
   }

@@ -9,20 +9,16 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A pod on a node, as far as the barrier and the drain look at it.
+/// The fields of a pod that a drain depends on.
 ///
-/// @param ref which pod
-/// @param node `spec.nodeName`
-/// @param labels all of its labels
-/// @param finished phase `Succeeded` or `Failed`
-/// @param mirror a static pod's image in the API: annotation `kubernetes.io/config.mirror`, or an
-///   owner of kind `Node`
-/// @param staysOnCordoned whether it tolerates the taint of a cordon, see [#tolerateCordon]
-/// @param ofPackage in the operator's namespace with both labels of package pods
-/// @param controller what manages it
+/// @param finished whether its phase is `Succeeded` or `Failed`
+/// @param mirror whether it mirrors a static pod: it has the annotation
+///   `kubernetes.io/config.mirror` or an owner of kind `Node`
+/// @param staysOnCordoned whether it tolerates the cordon's taint; see [#tolerateCordon]
+/// @param ofPackage whether it is a package pod, judging by its namespace and labels
 /// @param terminating whether it has a deletion timestamp
 /// @param emptyDir whether it has an `emptyDir` volume
-/// @param controllerUid UID of its controller; empty if it has none
+/// @param controllerUid empty if it has no controller
 /// @param disruptionAllowed whether its latest dry-run eviction succeeded
 /// @param claims the PersistentVolumeClaims that it mounts, as `namespace/name`
 /// @param placement [Placement#NONE] unless it is a replica of the operator
@@ -78,7 +74,7 @@ public record PodView(
         Placement.NONE);
   }
 
-  /// A pod without claims.
+  /// A pod without PersistentVolumeClaims.
   public PodView(
       PodRef ref,
       String node,
@@ -154,7 +150,6 @@ public record PodView(
   private static final Taint CORDON =
       new Taint("node.kubernetes.io/unschedulable", "", "NoSchedule");
 
-  /// Copies the labels.
   public PodView {
     labels =
         labels.isEmpty()
@@ -163,31 +158,30 @@ public record PodView(
     claims = List.copyOf(claims);
   }
 
-  /// What manages a pod.
+  /// The kind of controller that owns a pod.
   public enum Controller {
-    /// Nobody: once gone, it stays gone.
+    /// A bare pod, which nothing will recreate.
     NONE,
     DAEMON_SET,
     OTHER
   }
 
-  /// Whether these tolerations match the taint that a cordon puts on a node, by Kubernetes' own
-  /// matching.
+  /// Whether these tolerations match the taint `node.kubernetes.io/unschedulable`.
   public static boolean tolerateCordon(List<Toleration> tolerations) {
     return tolerations.stream().anyMatch(toleration -> toleration.tolerates(CORDON));
   }
 
-  /// The same pod, on its way out: its eviction was accepted and no watch has shown that yet.
+  /// A copy marked as terminating, for an accepted eviction that the watch has not shown yet.
   public PodView asTerminating() {
     return toBuilder().terminating(true).build();
   }
 
-  /// The same pod after a successful dry-run eviction.
+  /// A copy that records a successful dry-run eviction.
   public PodView withDisruptionAllowed() {
     return toBuilder().disruptionAllowed(true).build();
   }
 
-  /// Whether it is somebody's workload, rather than part of the node.
+  /// Whether it is an unfinished workload, rather than a static, DaemonSet or package pod.
   public boolean workload() {
     return !finished && !mirror && !ofPackage && controller != Controller.DAEMON_SET;
   }

@@ -6,13 +6,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// The pods of a node that have to leave, by what is done about them; each list sorted.
+/// The pods that must leave a node, grouped by how the drain treats them. Each list is sorted.
 ///
-/// @param evict through the Eviction API
-/// @param delete past their budgets
-/// @param awaited on their way already
-/// @param blocked must not be touched
-/// @param blocks why
+/// @param evict removed with the Eviction API
+/// @param delete deleted, bypassing their PodDisruptionBudgets
+/// @param awaited already terminating
+/// @param blocked pods that `drainConfig` forbids removing
+/// @param blocks the reasons for `blocked`
 record PodsToGo(
     List<PodRef> evict,
     List<PodRef> delete,
@@ -20,7 +20,6 @@ record PodsToGo(
     List<PodRef> blocked,
     List<DrainBlocker> blocks) {
 
-  /// Copies the lists.
   PodsToGo {
     evict = List.copyOf(evict);
     delete = List.copyOf(delete);
@@ -55,7 +54,7 @@ record PodsToGo(
         List.copyOf(blocks));
   }
 
-  /// Every pod that has to leave and is still there.
+  /// All of the pods, sorted.
   List<PodRef> remaining() {
     SortedSet<PodRef> all = new TreeSet<>(evict);
     all.addAll(delete);
@@ -64,7 +63,8 @@ record PodsToGo(
     return List.copyOf(all);
   }
 
-  /// Unsuccessful evictions and deletions that still block. Budgets do not apply to deletions.
+  /// Unsuccessful evictions and deletions that still block the drain. PodDisruptionBudgets do not
+  /// apply to deletions.
   List<DrainBlocker> standing(DrainStep.Facts facts, String nodeWright) {
     return Stream.concat(
             evict.stream().flatMap(pod -> facts.blocker(pod, nodeWright).stream()),

@@ -4,16 +4,15 @@ import io.nodewright.engine.rollout.LabelSelector;
 import java.util.Collection;
 import java.util.List;
 
-/// Pods that must leave a node by themselves before it is drained: they are never evicted, and
-/// nothing bounds the wait.
+/// Pods that match `podNonInterruptLabels`. They are never evicted: the drain waits, without a
+/// timeout, until they have left the node.
 public class ProtectedPods {
 
   ProtectedPods() {}
 
-  /// The pods that hold it, sorted. A pod on its way out holds until its object is gone.
+  /// The protected pods among `pods`, sorted. A terminating pod counts until it is gone.
   ///
   /// @param protectedPods the selector; an empty one protects no pod
-  /// @param pods on the node
   public static List<PodRef> holding(LabelSelector protectedPods, Collection<PodView> pods) {
     if (protectedPods.empty()) {
       return List.of();

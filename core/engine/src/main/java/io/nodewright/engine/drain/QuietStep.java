@@ -2,34 +2,33 @@ package io.nodewright.engine.drain;
 
 import java.util.List;
 
-/// How far a node is on its way to being quiet: cordoned, without protected pods, drained. Each
-/// step rests on the one before being seen in the cluster.
+/// A node's progress towards being ready for an interrupt: cordoned, free of protected pods, and
+/// drained. Each step starts only once the previous one has been observed in the cluster.
 public sealed interface QuietStep {
 
-  /// The cordon, or our share in it, is not stored yet.
+  /// The cordon, or this NodeWright's cordon annotation, is not stored yet.
   record Cordons(CordonStep step) implements QuietStep {}
 
-  /// Its pods are not known yet, so nothing may be concluded from their absence.
+  /// The node's pods have not been listed yet, so it must not be assumed to be empty.
   record Unseen() implements QuietStep {}
 
   /// The node hosts the operator, and needs a fallback replica before it is drained.
   record AwaitsFallback() implements QuietStep {}
 
-  /// Protected pods hold it.
+  /// Protected pods are still running on the node.
   record Held(List<PodRef> by) implements QuietStep {
-    /// Copies the pods.
     public Held {
       by = List.copyOf(by);
     }
   }
 
-  /// It is being drained.
+  /// The drain is in progress.
   ///
   /// @param step never [DrainStep.Drained]
   record Drains(DrainStep step) implements QuietStep {}
 
-  /// It is quiet.
+  /// The node is cordoned and drained.
   ///
-  /// @param foreign whether the cordon is somebody else's
+  /// @param foreign whether someone else owns the cordon
   record Quiet(boolean foreign) implements QuietStep {}
 }

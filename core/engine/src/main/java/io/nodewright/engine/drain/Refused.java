@@ -3,26 +3,23 @@ package io.nodewright.engine.drain;
 import java.time.Duration;
 import java.time.Instant;
 
-/// An eviction that did not rid the node of a pod. Kept in memory alone: after a restart it is
-/// tried again at once.
+/// An eviction that did not remove a pod from its node. Kept only in memory, so after a restart the
+/// eviction is retried at once.
 ///
-/// @param pod which pod
-/// @param nodeWright on whose behalf
-/// @param message the API server's text
-/// @param at when
-/// @param reason what went wrong
+/// @param message the API server's message
 /// @param attempts consecutive attempts with this result, from 1
 public record Refused(
     PodRef pod, String nodeWright, String message, Instant at, BlockReason reason, int attempts) {
   private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
   private static final Duration RECREATED_PAUSE = Duration.ofMinutes(30);
 
-  /// A refusal by a PodDisruptionBudget.
+  /// A denial by a PodDisruptionBudget.
   public Refused(PodRef pod, String nodeWright, String message, Instant at) {
     this(pod, nodeWright, message, at, BlockReason.POD_DISRUPTION_BUDGET, 1);
   }
 
-  /// When to try again. A budget may have room at any moment; errors back off from two seconds.
+  /// When to retry. A PodDisruptionBudget may allow the eviction at any moment, so denials use a
+  /// fixed delay; errors back off from two seconds.
   public Instant retryAt() {
     return switch (reason) {
       case POD_DISRUPTION_BUDGET, UNMANAGED_POD, EMPTY_DIR_DATA -> at.plus(DrainStep.PAUSE);

@@ -8,8 +8,8 @@ import java.util.List;
 public final class TolerantPods {
   private TolerantPods() {}
 
-  /// The step for a node that is otherwise drained. Only a refused dry-run eviction holds it; the
-  /// first one is sent just before the reboot.
+  /// The step for a node that is otherwise drained. Only a denied dry-run eviction holds it; the
+  /// first dry run is sent just before the reboot.
   public static DrainStep step(
       DrainStep.Facts facts, String nodeWright, DrainSettings settings, Instant now) {
     List<PodRef> pods =

@@ -1,6 +1,6 @@
-/// How a node is emptied before an interrupt, so that nobody is harmed: who holds its cordon, which
-/// protected pods must leave first, which pods go and how, and who keeps it cordoned afterwards.
-/// Decides on facts about one node; asks nobody.
+/// The rules for cordoning and draining a node before an interrupt: who owns the cordon, which pods
+/// to wait for, evict or delete, and whether the node is uncordoned afterwards. They are pure
+/// functions of one node's state.
 @NullMarked
 package io.nodewright.engine.drain;
 

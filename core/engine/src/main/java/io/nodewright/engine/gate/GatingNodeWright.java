@@ -1,15 +1,12 @@
 package io.nodewright.engine.gate;
 
-/// A NodeWright with `runtimeRequired` that selects the node, as far as its taint looks at it.
+/// A NodeWright with `runtimeRequired` that selects a node, reduced to the fields that the node's
+/// taint depends on.
 ///
-/// @param name its name
 /// @param autoTaints `autoTaintNewNodes`
 /// @param cordonAfter `runtimeRequiredCordonAfter`
-/// @param paused whether it is paused
-/// @param disabled whether it is disabled
-/// @param deleting whether it is being deleted
 /// @param complete whether all of its packages are complete on this node
-/// @param rebooted whether the node was rebooted and has to be worked on again
+/// @param rebooted whether the node was rebooted and the packages must be reapplied
 public record GatingNodeWright(
     String name,
     boolean autoTaints,
@@ -20,13 +17,13 @@ public record GatingNodeWright(
     boolean complete,
     boolean rebooted) {
 
-  /// Whether a new node gets its taint on its behalf: also while it is paused.
+  /// Whether new nodes are tainted for this NodeWright. A pause does not prevent that.
   boolean taintsNewNodes() {
     return autoTaints && !disabled && !deleting;
   }
 
-  /// Whether the taint has to stay for it. One that is being deleted keeps it until it is gone:
-  /// deletion itself opens no gate.
+  /// Whether the taint must stay for this NodeWright. One that is being deleted keeps the taint
+  /// until it is gone, because a deletion does not make the node ready for workloads.
   boolean keepsTaint() {
     return !complete || rebooted || paused || deleting;
   }

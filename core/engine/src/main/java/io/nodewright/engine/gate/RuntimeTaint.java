@@ -4,14 +4,14 @@ import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.rollout.TaintTolerance;
 import java.util.List;
 
-/// The taints that gate a node.
+/// Recognizes the runtime-required taint.
 ///
-/// @param configured the one that is applied
-/// @param legacy whether that of older operators gates too; it is never applied
+/// @param configured the taint that the operator adds
+/// @param legacy whether the taint of older operators is recognized too; it is never added
 public record RuntimeTaint(Taint configured, boolean legacy) {
 
-  /// Those of a node's taints that gate it: key, value and effect are all the same. Any other is
-  /// somebody else's and stays.
+  /// The runtime-required taints among `taints`. Key, value and effect must all match; any other
+  /// taint belongs to someone else.
   public List<Taint> recognised(List<Taint> taints) {
     return taints.stream().filter(this::recognises).toList();
   }

@@ -3,48 +3,45 @@ package io.nodewright.engine.gate;
 import io.nodewright.engine.rollout.Taint;
 import java.util.List;
 
-/// What is done about the runtime-required taint of one node.
+/// What to do about the runtime-required taint of one node.
 public sealed interface TaintStep {
 
-  /// It is as it should be, or nobody's to change.
+  /// No change: the taint is correct, or no NodeWright is responsible for it.
   record Leave() implements TaintStep {}
 
-  /// The node has to get it before anything else is written there.
+  /// Add the taint before anything else is written to the node.
   ///
-  /// @param forWhom on whose behalf, first in the total order first; never empty
+  /// @param forWhom the NodeWrights that require it, in priority order; never empty
   record Apply(List<String> forWhom) implements TaintStep {
-    /// Copies the names.
     public Apply {
       forWhom = List.copyOf(forWhom);
     }
   }
 
-  /// It stays, since these are not through with the node.
+  /// Keep the taint, because some NodeWrights have not finished on the node.
   ///
-  /// @param by names; never empty
+  /// @param by their names; never empty
   record Keep(List<String> by) implements TaintStep {
-    /// Copies the names.
     public Keep {
       by = List.copyOf(by);
     }
   }
 
-  /// It goes.
+  /// Remove the taint.
   ///
-  /// @param taints all recognised ones that the node has
-  /// @param cordon whether the node is cordoned in the same write
+  /// @param taints all runtime-required taints on the node
+  /// @param cordon whether to cordon the node in the same write
   record Remove(List<Taint> taints, boolean cordon) implements TaintStep {
-    /// Copies the taints.
     public Remove {
       taints = List.copyOf(taints);
     }
   }
 
-  /// The step for a node.
+  /// Decides the step for one node.
   ///
-  /// @param recognised those of its taints that gate it
-  /// @param untouched whether it carries no annotation of ours: only such a node is new
-  /// @param selecting NodeWrights with `runtimeRequired` that select it, in their total order
+  /// @param recognised the node's runtime-required taints
+  /// @param untouched whether the node has none of our annotations, which makes it a new node
+  /// @param selecting the NodeWrights with `runtimeRequired` that select it, in priority order
   static TaintStep of(List<Taint> recognised, boolean untouched, List<GatingNodeWright> selecting) {
     if (recognised.isEmpty()) {
       List<String> forWhom =

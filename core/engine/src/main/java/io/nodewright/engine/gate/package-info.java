@@ -1,5 +1,5 @@
-/// The runtime-required taint: which new nodes get it, when it goes, and the cordon that follows
-/// it.
+/// The runtime-required taint: which new nodes get it, when it is removed, and whether a cordon
+/// replaces it.
 @NullMarked
 package io.nodewright.engine.gate;
 

@@ -39,7 +39,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// One reconcile of one NodeWright: facts, admission, planning, reporting.
+/// One reconcile of one NodeWright. It derives facts from the snapshot, admits nodes to batches,
+/// plans each node's actions, and builds the status.
 public final class Reconcile {
   private final ReconcileContext context;
   private final CachingPlanner planner;
@@ -53,7 +54,7 @@ public final class Reconcile {
   private final SortedSet<String> podsWanted = new TreeSet<>();
   private final Verdicts.Builder verdicts;
 
-  /// The parts of a decision.
+  /// The parts of a decision, and how long it can be cached.
   public record Result(
       List<NodeActions> nodes,
       List<Action> own,
@@ -79,7 +80,7 @@ public final class Reconcile {
     NodeWrightView view = context.view();
     if (!view.finalizer()) {
       if (!view.deleting()) {
-        own.add(new Action.AddFinalizer(view)); // no node is changed until it is stored
+        own.add(new Action.AddFinalizer(view)); // no node is changed until the finalizer is stored
       }
       return result(view.status(), NodePlans.NONE, false);
     }
@@ -111,7 +112,8 @@ public final class Reconcile {
     return result(report.publish(verdicts.build(), own), plans, gates.anyHeld());
   }
 
-  /// Only members count such a cordon against the budget, and membership was lost with the status.
+  /// Whether the status was lost while a write that may cordon a node is in flight. A pending
+  /// cordon counts against the budget only for batch members, and membership is kept in the status.
   private boolean cordonMayBeInFlight() {
     return !context.view().status().present()
         && scope.nodes().values().stream()
@@ -124,7 +126,7 @@ public final class Reconcile {
 
   /// Releases every node, then removes the finalizer.
   private PublishedStatus finishDeletion() {
-    // Writes in flight may still add something to release.
+    // A write in flight may still add a cordon or Job that has to be released.
     boolean released = !context.seen().busyNodes().containsValue(context.name());
     for (NodeContext node : departures.touchedAnywhere(scope).values()) {
       departures.releaseNode(node).ifPresent(nodeActions::add);
@@ -165,13 +167,13 @@ public final class Reconcile {
         podsWanted,
         emitted,
         slotsWanted,
-        // These are polled relative to each reconcile, so they have no fixed deadline.
+        // A decision that polls has no fixed deadline, so it must not be reused.
         poll || startLimit.reached() ? new Validity(context.seen(), now, now) : validity);
   }
 
-  /// What is done for the resource rests on which nodes there are: nodes of the last status that
-  /// are not seen any more are looked for first, so that a list that came back short opens no gate,
-  /// drops no member and lets no NodeWright go.
+  /// Prepends a live read of the nodes that are in the stored status but missing from the cache. An
+  /// incomplete node list must not deliver a config edit, drop a batch member or remove the
+  /// finalizer.
   private List<Action> confirmed(List<Action> actions) {
     if (actions.isEmpty()) {
       return actions;
@@ -192,7 +194,7 @@ public final class Reconcile {
   private void notSeen(SortedMap<String, ?> names, SortedSet<String> missing) {
     ByName<?> there = scope.index().nodes();
     if (there.placesOf(names).cardinality() == names.size()) {
-      return; // nearly always
+      return; // fast path: no node is missing
     }
     for (String name : names.keySet()) {
       if (!there.containsKey(name)) {

@@ -5,12 +5,11 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// What the Pod of an interrupt Job tells: its one container is restarted in place.
+/// The observed state of an interrupt Job's container, which the kubelet restarts in place.
 ///
-/// @param failing whether it fails now: ended with a code other than 0, or waits for its restart
-///   after that
-/// @param restarts the kubelet's count for the container
-/// @param cause why, for people; empty when nothing is known
+/// @param failing whether it has exited with a non-zero code or is in `CrashLoopBackOff`
+/// @param restarts the container's restart count
+/// @param cause the error message; empty if unknown
 public record InterruptEvidence(boolean failing, int restarts, String cause) {
 
   /// Name of the container that runs the interrupt.
@@ -18,7 +17,7 @@ public record InterruptEvidence(boolean failing, int restarts, String cause) {
 
   private static final InterruptEvidence NOTHING = new InterruptEvidence(false, 0, "");
 
-  /// What the Job's latest Pod tells.
+  /// Reads the Job's latest pod that is neither terminating nor disrupted.
   public static InterruptEvidence of(JobFacts job) {
     return job.attempts().stream()
         .filter(attempt -> !attempt.deleting() && !attempt.disrupted())

@@ -9,39 +9,36 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Whether the packages of a node that owe an interrupt may have it now, as one.
+/// Whether the packages that need an interrupt on a node are ready to share one Job.
 public sealed interface InterruptGroup {
 
-  /// Nobody waits at an interrupt.
+  /// No package is waiting for an interrupt.
   record Nobody() implements InterruptGroup {}
 
-  /// Some wait, and others are not as far.
+  /// Some packages are ready for the interrupt, but wait for others to reach it.
   ///
-  /// @param ready who waits
-  /// @param stragglers whom they wait for
+  /// @param stragglers the packages that are still in an earlier stage
   record Waits(List<PackageRef> ready, List<PackageRef> stragglers) implements InterruptGroup {
-    /// Copies the packages.
     public Waits {
       ready = List.copyOf(ready);
       stragglers = List.copyOf(stragglers);
     }
   }
 
-  /// All are there.
+  /// All packages are ready.
   ///
-  /// @param interrupt what runs
-  /// @param host whose Job it is
-  /// @param covers all members, the host among them; fixed once the Job is created
+  /// @param interrupt their merged interrupt
+  /// @param host the package that the Job is created for
+  /// @param covers all packages in the group, including `host`; fixed once the Job is created
   record Ready(Interrupt.Of interrupt, PackageRef host, SortedSet<PackageRef> covers)
       implements InterruptGroup {
-    /// Copies the packages.
     public Ready {
       covers = Collections.unmodifiableSortedSet(new TreeSet<>(covers));
     }
   }
 
-  /// The group of these members. Those that are recorded at the interrupt already go by themselves;
-  /// whoever became ready since forms a later group.
+  /// Groups the packages. Those whose record is already at the interrupt stage form their own
+  /// group; packages that became ready since then form a later one.
   static InterruptGroup of(Collection<Member> members) {
     if (members.isEmpty()) {
       return new Nobody();

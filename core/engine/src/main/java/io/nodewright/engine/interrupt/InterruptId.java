@@ -19,7 +19,7 @@ public final class InterruptId {
   /// A new ID, in the form `<id>_<package>_<version>` that agents parse.
   ///
   /// @param nodeWrightAtGeneration see [ResourceId#of]
-  /// @param occasion differs between any two interrupts of one host
+  /// @param occasion a value that differs between any two interrupts of one host
   public static String create(
       String nodeWrightAtGeneration, String occasion, Interrupt.Of interrupt, PackageRef host) {
     Fingerprint unique = new Fingerprint();
@@ -38,7 +38,8 @@ public final class InterruptId {
             .map(each -> each.stage() == lane ? each.pending().interruptId() : "")
             .distinct()
             .toList();
-    // Service restarts are marked by position, so another list must not reuse their markers.
+    // The agent marks finished service restarts by position, so a different list of services needs
+    // a new ID.
     return ids.stream()
         .filter(id -> ids.size() == 1 && !id.isEmpty())
         .filter(

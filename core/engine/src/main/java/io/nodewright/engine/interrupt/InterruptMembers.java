@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Who belongs to the interrupt group of a node, worked out from the spec for that node alone.
+/// Finds the packages that belong to a node's [InterruptGroup], from the spec and that node's
+/// records.
 public final class InterruptMembers {
 
   private final Map<String, PackageSpec> packages;
@@ -28,13 +29,13 @@ public final class InterruptMembers {
   private final Predicate<PackageRecord> failedForGood;
   private final Collection<JobFacts> jobs;
 
-  /// Of one node.
+  /// Takes the state of one node.
   ///
-  /// @param packages of the spec, by name
-  /// @param entries the node's record
-  /// @param changedKeys by package name, config keys that changed beyond what the records show
+  /// @param packages the spec's packages, by name
+  /// @param entries the node's package records
+  /// @param changedKeys by package name, changed config keys that the records do not list
   /// @param deleting whether the NodeWright is being deleted
-  /// @param failedForGood whether the stage of a record failed for good
+  /// @param failedForGood tests whether a record's stage has failed permanently
   /// @param jobs the NodeWright's Jobs on the node
   public InterruptMembers(
       Map<String, PackageSpec> packages,
@@ -51,7 +52,7 @@ public final class InterruptMembers {
     this.jobs = jobs;
   }
 
-  /// Members of the lane of that stage.
+  /// The packages that need an interrupt at this stage.
   ///
   /// @param lane `interrupt` or `uninstall-interrupt`
   public List<Member> of(Stage lane) {
@@ -114,8 +115,8 @@ public final class InterruptMembers {
     };
   }
 
-  /// Not runnable together with the others: a dependency is not done on this node. In a deletion
-  /// only an interrupt that was begun, of a package that goes, still has to end.
+  /// Whether the package is left out of the group, because a dependency is not done on this node.
+  /// During a deletion, only a stage that must finish before its package's uninstall is included.
   private boolean waits(PackageSpec spec, PackageRecord record) {
     return deleting
         ? !PackageProgress.mustEnd(
@@ -123,13 +124,13 @@ public final class InterruptMembers {
         : !DependencyGraph.notDone(spec, packages, entries, changedKeys, deleting).isEmpty();
   }
 
-  /// Its uninstall waits for packages that depend on it.
+  /// Whether the package's uninstall waits for packages that depend on it.
   private boolean goesBehind(PackageSpec spec) {
     return !DependencyGraph.dependentsToGoFirst(spec, packages, entries, deleting).isEmpty();
   }
 
-  /// Whether a Job stands for the package's interrupt: it runs, waits for its result to be
-  /// recorded, or is the mark that it failed permanently.
+  /// Whether a Job covers the package's interrupt: it is unfinished, its result is not recorded
+  /// yet, or it has failed permanently.
   private boolean covered(PackageRef ref, Stage stage) {
     return jobs.stream()
         .filter(job -> job.key().stage() == stage && job.covers().contains(ref))

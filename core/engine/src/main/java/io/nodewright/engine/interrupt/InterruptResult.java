@@ -15,20 +15,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What an interrupt Job changes in a node's record. It never creates a record, and a repeat
-/// changes nothing more.
+/// Computes the changes that an interrupt Job makes to a node's package records. It never creates a
+/// record, and applying a result twice changes nothing.
 public final class InterruptResult {
 
-  /// A Job that is about to fail for longer than this counts as failed: on an unreachable node its
-  /// Pod never goes, and so it never ends.
+  /// A Job that has been failing for this long counts as failed. On an unreachable node its pod
+  /// cannot terminate, so the Job would never finish.
   public static final Duration NEVER_BACK = Duration.ofMinutes(2);
 
   private InterruptResult() {}
 
-  /// What a Job changes now.
+  /// The changes for the Job's current state.
   ///
-  /// @param job of stage `interrupt` or `uninstall-interrupt`
-  /// @param entries the node's record
+  /// @param job a Job of the stage `interrupt` or `uninstall-interrupt`
+  /// @param entries the node's package records
   public static JobResult of(JobFacts job, Map<PackageRef, PackageRecord> entries, Instant now) {
     return switch (job.phase()) {
       case JobPhase.Complete _ -> completed(job, entries);
@@ -42,7 +42,8 @@ public final class InterruptResult {
     };
   }
 
-  /// Whether the Job counts as failed permanently before it is.
+  /// Whether the Job has been failing for [#NEVER_BACK] without finishing, and so counts as
+  /// permanently failed.
   public static boolean neverBack(JobFacts job, Instant now) {
     return job.phase() instanceof JobPhase.Failing(Instant since)
         && !since.plus(NEVER_BACK).isAfter(now);
@@ -70,7 +71,7 @@ public final class InterruptResult {
     };
   }
 
-  /// The stage is complete and nothing is owed any more.
+  /// The record with its stage complete and no interrupt pending.
   public static PackageRecord completed(PackageRecord entry, int restarts) {
     return entry
         .with(StageState.COMPLETE, restarts)
@@ -78,8 +79,8 @@ public final class InterruptResult {
         .withPending(PendingWork.NONE);
   }
 
-  /// Its deadline and its spent restarts need no further evidence; any other end counts only when a
-  /// failure was seen or recorded.
+  /// A Job that exceeded its deadline or restart limit always fails the stage. Any other failed Job
+  /// does so only if a container failure was observed or recorded.
   private static JobResult failed(
       JobFacts job, Map<PackageRef, PackageRecord> entries, String reason) {
     InterruptEvidence evidence = InterruptEvidence.of(job);

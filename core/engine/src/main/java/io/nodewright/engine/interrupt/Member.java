@@ -3,20 +3,18 @@ package io.nodewright.engine.interrupt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRef;
 
-/// A package that owes an interrupt together with others of its node.
+/// A package that needs an interrupt, which it may share with other packages on its node.
 ///
-/// @param ref which package
-/// @param owed what it owes
-/// @param standing how far it is
+/// @param owed the interrupt that it needs
 public record Member(PackageRef ref, Interrupt.Of owed, Standing standing) {
 
-  /// How far a member is.
+  /// A package's progress towards the interrupt.
   public enum Standing {
-    /// Its stages before the interrupt run, retry, or wait their turn: it holds the others.
+    /// It is still in an earlier stage, so the other packages wait for it.
     BUSY,
-    /// It waits at the interrupt and runs nothing meanwhile.
+    /// It has finished the earlier stages and waits for the interrupt.
     READY,
-    /// It is recorded at the interrupt, and no Job stands for that.
+    /// Its record is at the interrupt stage, but no Job covers it.
     BEGUN
   }
 }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Several interrupts as one: the highest rank wins; services of that rank are united, those of
-/// lower ranks dropped. The order in which they come changes nothing.
+/// Merges several interrupts into one, regardless of their order. The most disruptive type wins. If
+/// that is `service`, the services are combined.
 public final class Merge {
 
   private Merge() {}
 
-  /// The merged interrupt; none for nothing. A single one keeps its services in spec order, without
-  /// duplicates; united ones are sorted.
+  /// The merged interrupt, or [Interrupt.None] for an empty collection. A single service list keeps
+  /// its order, without duplicates; combined lists are sorted.
   public static Interrupt of(Collection<Interrupt.Of> interrupts) {
     return interrupts.stream()
         .map(Interrupt.Of::type)
@@ -24,7 +24,7 @@ public final class Merge {
 
   private static List<String> services(Interrupt.Type winner, Collection<Interrupt.Of> interrupts) {
     if (winner != Interrupt.Type.SERVICE) {
-      return List.of(); // services mean nothing to other types
+      return List.of(); // only the type `service` has services
     }
     List<Interrupt.Of> winners =
         interrupts.stream().filter(each -> each.type() == winner).distinct().toList();

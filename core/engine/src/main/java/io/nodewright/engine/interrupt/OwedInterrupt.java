@@ -10,24 +10,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 
-/// Which interrupt a package owes on a node.
+/// Determines which interrupt a package still needs on a node.
 public final class OwedInterrupt {
 
   private OwedInterrupt() {}
 
-  /// The package's own interrupt while its flag is set, merged with those of the changed config
-  /// keys; none when nothing is owed.
+  /// The package's own interrupt if it is pending, merged with those of the changed config keys;
+  /// [Interrupt.None] if there is none.
   ///
-  /// @param record the package's record, also one that is about to be stored
-  /// @param changedKeys config keys that changed beyond what the record shows
+  /// @param record the package's record, which need not be stored yet
+  /// @param changedKeys changed config keys that the record does not list
   public static Interrupt of(
       PackageSpec spec, PackageRecord record, Collection<String> changedKeys) {
     if (record.stage().isUninstall()) {
-      return spec.interrupt(); // the lane never looks at the flag
+      return spec.interrupt(); // an uninstall always needs the interrupt, pending or not
     }
     SortedSet<String> keys = record.owedKeys(spec, changedKeys);
     if (!record.interruptPending() && keys.isEmpty()) {
-      return new Interrupt.None(); // nearly always
+      return new Interrupt.None();
     }
     List<Interrupt.Of> owed = new ArrayList<>();
     if (record.interruptPending() && spec.interrupt() instanceof Interrupt.Of own) {
@@ -41,10 +41,10 @@ public final class OwedInterrupt {
     return Merge.of(owed);
   }
 
-  /// Whether a stage needs a quiet node: cordoned, without protected pods, drained. After the
-  /// interrupt nothing is owed, whatever the flag of a config change says.
+  /// Whether a stage needs a cordoned and drained node, because an interrupt is pending.
+  /// `post-interrupt` never does.
   ///
-  /// @param start the record of the stage that runs or is to start
+  /// @param start the record of the stage that is running or about to start
   public static boolean needsDrain(
       PackageSpec spec, PackageRecord start, Collection<String> changedKeys) {
     return switch (start.stage()) {

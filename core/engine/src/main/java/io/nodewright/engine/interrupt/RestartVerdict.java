@@ -3,25 +3,23 @@ package io.nodewright.engine.interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
 
-/// Whether an interrupt Job has spent its restarts.
+/// Whether an interrupt Job has exhausted its restarts.
 public sealed interface RestartVerdict {
 
-  /// It goes on.
+  /// The Job may continue.
   record GoesOn() implements RestartVerdict {}
 
-  /// It is ended for its restarts.
-  ///
-  /// @param restarts the count at the verdict
+  /// The Job has reached its restart limit and must be failed.
   record Spent(int restarts) implements RestartVerdict {}
 
-  /// The verdict on an unfinished Job. The count is the kubelet's, so restarts that were no
-  /// failures spend it too; a container that runs is never ended, whatever its count.
+  /// Checks an unfinished Job. It uses the kubelet's restart count, which includes restarts that
+  /// were not failures. A running container is never stopped, whatever its count.
   static RestartVerdict of(JobFacts job) {
-    boolean bounded = job.restartAllowance() >= 0; // As fixed at creation
+    boolean bounded = job.restartAllowance() >= 0; // the limit was fixed when the Job was created
     boolean open =
         job.phase() instanceof JobPhase.Unfinished
             && !job.deleting()
-            && !job.restartLimitExceeded(); // Once per Job
+            && !job.restartLimitExceeded(); // end each Job only once
     if (!bounded || !open) {
       return new GoesOn();
     }

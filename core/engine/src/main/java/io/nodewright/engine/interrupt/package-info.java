@@ -1,5 +1,5 @@
-/// What interrupts a node owes, which packages share one, who hosts it, and what its Job's outcome
-/// means for each of them. Decides on the record and the spec of one node alone.
+/// The rules for interrupts: which one a node needs, which packages share it, and what its Job's
+/// result means for each of them. They depend only on the spec and on one node's state.
 @NullMarked
 package io.nodewright.engine.interrupt;
 

@@ -26,7 +26,7 @@ public final class NodeLabels {
   /// Set when [#STATUS] is first `complete`, and never removed.
   public static final String BOOTSTRAPPED = PREFIX + "bootstrapped";
 
-  /// Makes the chart's DaemonSet run an operator replica on the node.
+  /// The label that makes the chart's DaemonSet run an operator replica on the node.
   public static final String OPERATOR_FALLBACK = PREFIX + "operator-fallback";
 
   private static final List<Status> PRECEDENCE =
@@ -73,14 +73,16 @@ public final class NodeLabels {
         .min(Comparator.comparingInt(PRECEDENCE::indexOf));
   }
 
-  /// Such a NodeWright is left out of [#STATUS]. Its own work would deselect the node, endlessly.
+  /// Whether the selector uses [#STATUS]. Such a NodeWright is left out of that label, because its
+  /// own work would deselect the node, in an endless loop.
   public static boolean selectsByStatus(LabelSelector selector) {
     return selector.matchLabels().containsKey(STATUS)
         || selector.expressions().stream().anyMatch(each -> each.key().equals(STATUS));
   }
 
-  /// A NodeWright that selects nodes which are not bootstrapped must keep each until it has removed
-  /// the runtime-required taint, or `runtimeRequiredCordonAfter` would be skipped.
+  /// Whether [#BOOTSTRAPPED] has to wait for the removal of the runtime-required taint. Otherwise a
+  /// NodeWright that selects only nodes without the label would lose the node too early, and skip
+  /// `runtimeRequiredCordonAfter`.
   private static boolean gated(FleetSnapshot seen, NodeView node) {
     RuntimeTaint taint =
         new RuntimeTaint(seen.settings().runtimeRequiredTaint(), seen.settings().legacyEnabled());
@@ -97,7 +99,7 @@ public final class NodeLabels {
   private static Optional<Status> statusOf(
       NodeWrightView nodeWright, NodeView node, Map<String, Status> changing) {
     if (nodeWright.disabled()) {
-      // It may have stopped between two stages, with the node drained.
+      // A disabled NodeWright may have stopped between two stages, with the node drained.
       return node.record(nodeWright.name()).cordons()
           ? Optional.of(Status.BLOCKED)
           : Optional.empty();

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Decides when a node no longer needs its fallback replica of the operator. The drain asks for one
-/// wherever it meets an operator pod, because a replacement cannot start on a cordoned node.
+/// Decides when a node no longer needs its fallback replica of the operator. A drain starts one on
+/// any node that has an operator pod, because a replacement pod cannot start on a cordoned node.
 public final class OperatorFallback {
   private OperatorFallback() {}
 
@@ -20,7 +20,7 @@ public final class OperatorFallback {
   /// @param node empty until it is scheduled
   public record Replica(String node, boolean ready) {}
 
-  /// Whether the node has the label.
+  /// Whether the node has the label [NodeLabels#OPERATOR_FALLBACK].
   public static boolean isOn(NodeView node) {
     return node.labels().containsKey(NodeLabels.OPERATOR_FALLBACK);
   }
@@ -30,7 +30,7 @@ public final class OperatorFallback {
     return new NodeEdit.Relabel(new TreeMap<>(Map.of(NodeLabels.OPERATOR_FALLBACK, "true")), now);
   }
 
-  /// The edit that stops it.
+  /// The edit that stops the fallback replica.
   public static NodeEdit.Relabel stop(Instant now) {
     return new NodeEdit.Relabel(
         new TreeMap<>(Map.of(NodeLabels.OPERATOR_FALLBACK, NodeRecord.ABSENT)), now);
@@ -47,8 +47,8 @@ public final class OperatorFallback {
       return replicas.stream().anyMatch(each -> each.node().equals(node.name()))
           || replicas.stream().noneMatch(each -> each.ready() && schedulable(seen, each.node()));
     }
-    // On an idle, schedulable node the fallback may hold the room or the ports that a replica
-    // needs.
+    // On an idle, schedulable node, stop the fallback: it may hold the capacity or ports that a
+    // regular replica needs.
     return (node.unschedulable() || workAhead) && replicas.stream().noneMatch(Replica::ready);
   }
 

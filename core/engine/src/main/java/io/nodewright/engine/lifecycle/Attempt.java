@@ -3,17 +3,14 @@ package io.nodewright.engine.lifecycle;
 import java.time.Instant;
 import java.util.List;
 
-/// What was seen of one Pod of a Job.
+/// One pod of a Job, which is one attempt at its stage.
 ///
-/// @param pod its name
-/// @param uid its UID
-/// @param created when it was created
-/// @param phase `status.phase`
+/// @param pod the pod's name
 /// @param deleting whether it has a deletion timestamp
-/// @param disrupted whether its condition `DisruptionTarget` is True
-/// @param reason pod-level `status.reason`; empty when absent
-/// @param message pod-level `status.message`; empty when absent
-/// @param containers init and main containers whose state is known, in order
+/// @param disrupted whether its `DisruptionTarget` condition is true
+/// @param reason the pod's `status.reason`; empty if absent
+/// @param message the pod's `status.message`; empty if absent
+/// @param containers the init and main containers whose state is known, in order
 public record Attempt(
     String pod,
     String uid,
@@ -25,12 +22,11 @@ public record Attempt(
     String message,
     List<Container> containers) {
 
-  /// Copies the containers.
   public Attempt {
     containers = List.copyOf(containers);
   }
 
-  /// The phases of a Pod.
+  /// The pod's `status.phase`.
   public enum Phase {
     PENDING,
     RUNNING,
@@ -39,39 +35,32 @@ public record Attempt(
     UNKNOWN
   }
 
-  /// One container of the Pod.
+  /// The status of one container of the pod.
   ///
-  /// @param name its name
-  /// @param image its image
-  /// @param restarts how often it was restarted in place
-  /// @param state how it stands
-  /// @param lastMessage what the run before told at its end; empty when there was none
+  /// @param lastMessage the termination message of its previous run; empty if there is none
   public record Container(
       String name, String image, int restarts, ContainerState state, String lastMessage) {
 
-    /// A container whose earlier runs told nothing.
+    /// A container without a termination message from a previous run.
     public Container(String name, String image, int restarts, ContainerState state) {
       this(name, image, restarts, state, "");
     }
   }
 
-  /// How a container stands.
+  /// A container's `state`, as the kubelet reports it.
   public sealed interface ContainerState {
-    /// Not started.
+    /// The container is not running yet, or waits for a restart.
     ///
     /// @param reason such as `ImagePullBackOff`
-    /// @param message the kubelet's text; may be empty
+    /// @param message may be empty
     record Waiting(String reason, String message) implements ContainerState {}
 
-    /// Running.
     record Running() implements ContainerState {}
 
-    /// Ended.
+    /// The container has exited.
     ///
-    /// @param exitCode its exit code
-    /// @param reason such as `Error`, `OOMKilled`, `ContainerStatusUnknown`; may be empty
+    /// @param reason such as `Error`, `OOMKilled` or `ContainerStatusUnknown`; may be empty
     /// @param message the termination message; may be empty
-    /// @param at when it ended
     record Terminated(int exitCode, String reason, String message, Instant at)
         implements ContainerState {}
   }

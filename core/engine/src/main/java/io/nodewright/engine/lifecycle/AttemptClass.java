@@ -1,21 +1,20 @@
 package io.nodewright.engine.lifecycle;
 
-/// What a failed Pod of a Job means. The first row that matches wins.
+/// Classifies a Job's pod by why it failed. The first constant that matches applies.
 public enum AttemptClass {
-  /// Lost to a disruption of the node or the Pod; does not count.
+  /// Lost to an eviction or another disruption. Does not count as a failure.
   DISRUPTION,
-  /// Killed on request: pause, delete, sweep, a person.
+  /// Deleted, for example by a pause or by a user. Does not count as a failure.
   KILLED,
-  /// Ran out of its time; counts.
+  /// Exceeded its deadline. Counts as a failure.
   TIMEOUT,
-  /// A container failed; counts.
+  /// A container exited with an error. Counts as a failure.
   FAILURE,
-  /// The kubelet refused it or lost sight of it; does not count as a failure.
+  /// The kubelet rejected the pod or lost track of it. Does not count as a failure.
   REFUSED,
-  /// It did not fail.
+  /// The pod's phase is not `Failed`.
   NOT_FAILED;
 
-  /// The class of an attempt.
   public static AttemptClass of(Attempt attempt) {
     if (attempt.phase() != Attempt.Phase.FAILED) {
       return NOT_FAILED;

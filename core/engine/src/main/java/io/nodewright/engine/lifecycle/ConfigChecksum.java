@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 public record ConfigChecksum(
     String hash, SortedMap<String, String> keys, SortedMap<String, String> patterns) {
 
-  /// Bounds the node annotation. A key that the digest does not cover counts as changed.
+  /// Limits the size of the node annotation. A key that the digest does not cover counts as
+  /// changed.
   private static final int MAX_DIGEST = 1024;
 
   private static final String UNKNOWN_HASH = "0".repeat(16);
 
-  /// Copies the maps.
   public ConfigChecksum {
     keys = ByName.copyOf(keys);
     patterns = ByName.copyOf(patterns);

@@ -1,12 +1,11 @@
 package io.nodewright.engine.lifecycle;
 
-/// A key of `configInterrupts`: a literal configMap key, or one with `*`, which stands for any run
-/// of characters and is the only special one.
+/// Matches the keys of `configInterrupts` against `configMap` keys. The only wildcard is `*`, which
+/// matches any sequence of characters.
 public final class ConfigKeyPattern {
 
   private ConfigKeyPattern() {}
 
-  /// Whether the pattern matches that configMap key.
   public static boolean matches(String pattern, String key) {
     String[] parts = pattern.split("\\*", -1);
     if (parts.length == 1) {

@@ -15,7 +15,7 @@ public final class CurrentRecords {
 
   private CurrentRecords() {}
 
-  /// The record of that package name among current records.
+  /// Finds a package's record by name, in a map that has only current records.
   public static Optional<PackageRecord> named(Map<PackageRef, PackageRecord> current, String name) {
     for (PackageRecord entry : current.values()) {
       if (entry.ref().name().equals(name)) {
@@ -25,9 +25,9 @@ public final class CurrentRecords {
     return Optional.empty();
   }
 
-  /// One record for each package name; `stored` itself if it has no history.
+  /// The current record of each package; `stored` itself if no package has several.
   ///
-  /// @param packages the spec, which decides between records that an earlier operator left
+  /// @param packages the spec, which breaks ties between records that an older operator left
   ///   unordered
   public static SortedMap<PackageRef, PackageRecord> of(
       SortedMap<PackageRef, PackageRecord> stored, Map<String, PackageSpec> packages) {
@@ -87,8 +87,9 @@ public final class CurrentRecords {
         : current;
   }
 
-  /// Without sequence numbers, an unfinished install or uninstall ran last. Otherwise the lowest
-  /// version did, because an upgrade removes the records before it and a downgrade does not.
+  /// Picks the current record among those without sequence numbers. An unfinished install or
+  /// uninstall ran last. Otherwise the lowest version did, because an upgrade removes the earlier
+  /// records and a downgrade does not.
   private static PackageRecord guess(List<PackageRecord> versions, String wanted) {
     Predicate<PackageRecord> isWanted = each -> each.ref().version().equals(wanted);
     Predicate<PackageRecord> underWay = each -> each.installing() || each.inUninstallCycle();

@@ -8,20 +8,19 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What the packages of one NodeWright wait for.
+/// The problems in the `dependsOn` graph of a NodeWright's packages.
 ///
-/// @param missing dependencies that name nothing, as `name version`, by the package that has them
-/// @param cyclic packages that depend on themselves by some way; never runnable
+/// @param missing by package, its dependencies that the spec does not define, as `name version`
+/// @param cyclic the packages that depend on themselves, directly or not, and so can never run
 public record DependencyGraph(SortedMap<String, List<String>> missing, Collection<String> cyclic) {
 
-  /// Copies the collections.
   public DependencyGraph {
     missing = Collections.unmodifiableSortedMap(new TreeMap<>(missing));
     cyclic = List.copyOf(cyclic);
   }
 
-  /// The graph of a spec. Admission refuses both kinds of fault; a spec that came by it is still
-  /// understood.
+  /// Analyzes a spec. The admission webhook rejects both kinds of problem, but a spec may have
+  /// bypassed it.
   public static DependencyGraph of(Map<String, PackageSpec> packages) {
     SortedMap<String, List<String>> missing = new TreeMap<>();
     List<String> cyclic = new ArrayList<>();
@@ -43,7 +42,7 @@ public record DependencyGraph(SortedMap<String, List<String>> missing, Collectio
     return new DependencyGraph(missing, cyclic);
   }
 
-  /// Dependencies that are not done on this node.
+  /// The package's dependencies that are not done on this node.
   public static List<PackageRef> notDone(
       PackageSpec spec,
       Map<String, PackageSpec> packages,
@@ -65,7 +64,7 @@ public record DependencyGraph(SortedMap<String, List<String>> missing, Collectio
     return waiting;
   }
 
-  /// Packages that depend on this one and are being uninstalled too: they go first.
+  /// The packages that depend on this one and must be uninstalled before it.
   public static List<PackageRef> dependentsToGoFirst(
       PackageSpec spec,
       Map<String, PackageSpec> packages,

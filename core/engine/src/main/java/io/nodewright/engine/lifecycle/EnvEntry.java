@@ -1,8 +1,7 @@
 package io.nodewright.engine.lifecycle;
 
-/// One environment variable of a package. Its source (a value, a Secret, a field …) is opaque here.
+/// One environment variable of a package. The engine does not interpret its value or source.
 ///
-/// @param name the variable
-/// @param definition the whole entry in one canonical text, so that equal definitions are equal
-///   texts
+/// @param definition the whole entry in canonical form, so that definitions can be compared as
+///   strings
 public record EnvEntry(String name, String definition) {}

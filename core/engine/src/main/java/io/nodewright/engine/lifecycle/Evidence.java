@@ -7,15 +7,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// What the Pods of a Job tell of its stage.
+/// The failures that a Job's pods show.
 ///
-/// @param genuineFailure whether an attempt that was seen failed by the package's own doing
-/// @param stuck whether a Pod cannot start for a settled reason
-/// @param pullFailure whether that is an image that cannot be pulled
-/// @param inTrouble what cannot start: the image that cannot be pulled, else the container; empty
-///   when a Pod is not stuck
-/// @param restarts failed attempts, 0 or more
-/// @param cause why the latest trouble happened, for people; empty when there is none
+/// @param genuineFailure whether an attempt failed because of the package, rather than a disruption
+/// @param stuck whether a pod cannot start, for a reason that is not transient
+/// @param pullFailure whether that reason is an image that cannot be pulled
+/// @param inTrouble the image that cannot be pulled or the container that cannot be created; empty
+///   unless `stuck`
+/// @param restarts the number of failed attempts
+/// @param cause the latest error message; empty if there is none
 public record Evidence(
     boolean genuineFailure,
     boolean stuck,
@@ -24,7 +24,7 @@ public record Evidence(
     int restarts,
     String cause) {
 
-  /// How long a container may fail to be created before that is taken for settled.
+  /// How long the creation of a container may fail before its pod counts as stuck.
   public static final Duration SETTLED = Duration.ofSeconds(60);
 
   static final List<String> PULL_REASONS =
@@ -32,7 +32,7 @@ public record Evidence(
   private static final List<String> CREATE_REASONS =
       List.of("CreateContainerConfigError", "CreateContainerError");
 
-  /// What the attempts that were seen of `job` tell at `now`.
+  /// Evaluates the Job's observed pods at the given time.
   public static Evidence of(JobFacts job, Instant now) {
     if (job.attempts().isEmpty()) {
       return new Evidence(false, false, false, "", Math.max(0, job.failedAttempts()), "");
@@ -63,8 +63,8 @@ public record Evidence(
         cause);
   }
 
-  /// When the evidence may change by time alone: a container that waits to be created and is not
-  /// settled yet.
+  /// When a pod whose container cannot be created will count as stuck; empty if no such time is
+  /// ahead.
   public static Optional<Instant> settlesAt(JobFacts job, Instant now) {
     Optional<Instant> earliest = Optional.empty();
     for (Attempt attempt : job.attempts()) {
@@ -108,8 +108,8 @@ public record Evidence(
     return Optional.empty();
   }
 
-  /// Since when the container whose turn it is may wait: the end of the one before it, else the
-  /// Pod's creation.
+  /// When the next container began to wait: when the previous one exited, or else when the pod was
+  /// created.
   private static Instant waitsSince(Attempt attempt) {
     Instant since = attempt.created();
     for (Attempt.Container container : attempt.containers()) {
@@ -147,8 +147,8 @@ public record Evidence(
         .max(Comparator.comparing(Attempt::created).thenComparing(Attempt::pod));
   }
 
-  /// Why an attempt failed, for people: that it ran out of its time, else the termination message
-  /// of the container that failed, else what the kubelet says of the Pod.
+  /// The error message for a failed attempt: its timeout, or else the failed container's
+  /// termination message, or else the pod's status message.
   private static String causeOf(Attempt attempt) {
     if (AttemptClass.of(attempt) == AttemptClass.TIMEOUT) {
       return ofPod(attempt);

@@ -2,29 +2,29 @@ package io.nodewright.engine.lifecycle;
 
 import java.util.List;
 
-/// What has to happen on a host for a change to take effect.
+/// A disruptive operation that a host needs for a change to take effect, such as a reboot or a
+/// service restart.
 public sealed interface Interrupt {
 
-  /// The package declares none.
+  /// No interrupt.
   record None() implements Interrupt {}
 
-  /// The package declares one; also `noop`, which cordons and drains like the others.
+  /// An interrupt of some type. Even `noop` cordons and drains the node.
   ///
-  /// @param type its kind
-  /// @param services systemd units in spec order; meaningful for [Type#SERVICE] alone
+  /// @param services systemd units in spec order; used only by [Type#SERVICE]
   record Of(Type type, List<String> services) implements Interrupt {
-    /// Copies the services.
     public Of {
       services = List.copyOf(services);
     }
 
-    /// For people: its kind, and the units where it names any.
+    /// The type and any services, for messages.
     public String shown() {
       return services.isEmpty() ? type.word() : type.word() + " " + services;
     }
   }
 
-  /// The kinds, weakest first, as they rank when several merge.
+  /// The interrupt types, least disruptive first. When interrupts are merged, the most disruptive
+  /// one wins.
   enum Type {
     NOOP("noop", "no_op"),
     SERVICE("service", "service_restart"),
@@ -39,12 +39,12 @@ public sealed interface Interrupt {
       this.agentWord = agentWord;
     }
 
-    /// The spelling of the spec.
+    /// The value in the spec.
     public String word() {
       return word;
     }
 
-    /// The spelling of the agent.
+    /// The value that is passed to the agent.
     public String agentWord() {
       return agentWord;
     }

@@ -7,29 +7,24 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What was seen of one Job of ours.
+/// The observed state of one of the operator's Jobs.
 ///
-/// @param key what it is for, from its labels and its package annotation
-/// @param name its object name
-/// @param uid its UID
-/// @param ownerUid UID of its controller: a NodeWright of that name, now or earlier
-/// @param created when it was created
-/// @param activeSince since when it starts Pods: its start, or its last resume; [Instant#EPOCH]
-///   while the Job controller has not said so
-/// @param phase how it stands
-/// @param processed whether its result is recorded (the processed marker)
-/// @param suspended `spec.suspend`
+/// @param key read from its labels and its package annotation
+/// @param ownerUid the UID of its NodeWright, which may be a deleted one with the same name
+/// @param activeSince when it was started or last resumed; [Instant#EPOCH] until the Job controller
+///   reports that
+/// @param processed whether it is marked as having had its result recorded on the node
 /// @param deleting whether it has a deletion timestamp
 /// @param hasTtl whether `ttlSecondsAfterFinished` is set
 /// @param failedAttempts `status.failed`
-/// @param template what is compared with the spec; meaningful for package stages
-/// @param covers packages that an interrupt Job satisfies, winner first; empty for package stages
-/// @param restartAllowance restart budget of an interrupt Job fixed at its creation; negative when
-///   it has none
-/// @param restartLimitExceeded whether it was ended for its restarts
-/// @param notes what of it was told already, one word each
-/// @param run what only an interrupt Job tells; [InterruptRun#NONE] for a package stage
-/// @param attempts the Pods that were seen, oldest first
+/// @param template the fields that are compared with the spec
+/// @param covers the packages whose interrupt it performs; empty for a stage Job
+/// @param restartAllowance an interrupt Job's restart limit, fixed at its creation; negative for no
+///   limit
+/// @param restartLimitExceeded whether the operator failed it for exceeding that limit
+/// @param notes the problems that have already been reported in events
+/// @param run [InterruptRun#NONE] for a stage Job
+/// @param attempts its observed pods, oldest first
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record JobFacts(
@@ -53,7 +48,6 @@ public record JobFacts(
     InterruptRun run,
     List<Attempt> attempts) {
 
-  /// Copies the collections.
   public JobFacts {
     covers =
         covers.isEmpty()
@@ -84,8 +78,8 @@ public record JobFacts(
         .attempts(List.of());
   }
 
-  /// Stands in for a deleted Job whose pod may still be running. It has the pod's name, and counts
-  /// as being deleted.
+  /// A placeholder for a deleted Job whose pod may still be running. It has the pod's name, and
+  /// counts as being deleted.
   public static JobFacts lost(JobKey key, String uid, Attempt pod) {
     return builder(key, pod.pod(), uid, pod.created())
         .activeSince(Instant.EPOCH)
@@ -99,22 +93,21 @@ public record JobFacts(
         .build();
   }
 
-  /// Whether it may still start Pods, or have one at work.
+  /// Whether the Job may still start a pod, or have one running.
   public boolean unfinished() {
     return phase.unfinished();
   }
 
-  /// Whether it may work on its node now: a suspended Job has no Pods.
+  /// Whether the Job is unfinished and not suspended, so that it may be changing its node.
   public boolean active() {
     return unfinished() && !suspended;
   }
 
-  /// Whether it finished and its result is not recorded yet.
+  /// Whether the Job has finished and its result is not recorded yet.
   public boolean awaitsProcessing() {
     return !unfinished() && !processed;
   }
 
-  /// This Job with the Pods that were seen of it.
   public JobFacts withAttempts(List<Attempt> seen) {
     return toBuilder().attempts(seen).build();
   }

@@ -4,30 +4,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/// Whether a Job that stands under our name may stay.
+/// Whether to keep or delete an existing Job of the NodeWright.
 public sealed interface JobFate {
 
-  /// It stays.
   record Keep() implements JobFate {}
 
-  /// It goes, foreground; the record stays as it is and the stage runs again when it is due.
+  /// Delete the Job and leave the package record unchanged. The stage runs again when it is due.
   ///
-  /// @param why for the log
+  /// @param why the reason to log
   record Delete(String why) implements JobFate {}
 
-  /// It stood for a failure that an edit has made void: it goes, and its stage is open again.
+  /// Delete a failed Job and retry its stage, because the package's spec has changed since the
+  /// failure.
   ///
-  /// @param why for the log
+  /// @param why the reason to log
   record Reopen(String why) implements JobFate {}
 
-  /// The fate of an unfinished Job, or of one that is processed. Unprocessed finished Jobs stay:
-  /// processing comes first.
+  /// Decides about one Job. A finished Job is always kept until its result is recorded.
   ///
-  /// @param job a Job of ours
-  /// @param ownerUid UID of the NodeWright as it is now
-  /// @param entries the node's record
-  /// @param packages the spec's packages by name
-  /// @param wanted the template that the spec asks for, of a Job and its package
+  /// @param ownerUid the UID of the current NodeWright
+  /// @param entries the node's package records
+  /// @param packages the spec's packages, by name
+  /// @param wanted returns the template that a Job should have according to the spec
   static JobFate of(
       JobFacts job,
       String ownerUid,
@@ -62,7 +60,7 @@ public sealed interface JobFate {
       return new Delete("the node's record is not at its stage");
     }
     if (spec.isEmpty()) {
-      // An uninstall whose package is gone from the spec cannot be compared and runs on.
+      // An uninstall keeps running even if its package was removed from the spec.
       return stage == Stage.UNINSTALL
           ? new Keep()
           : new Delete("the spec has no package " + job.key().ref().shown() + " any more");
@@ -97,7 +95,7 @@ public sealed interface JobFate {
     return new Delete("its stage must run again");
   }
 
-  /// Of an interrupt Job only the agent is compared, never what it runs.
+  /// For an interrupt Job only the agent image is compared, never the interrupt itself.
   private static boolean matches(JobFacts job, JobTemplate wanted) {
     return job.key().stage().isInterrupt()
         ? job.template().agentImage().equals(wanted.agentImage())

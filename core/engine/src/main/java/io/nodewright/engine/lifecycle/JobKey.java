@@ -1,9 +1,7 @@
 package io.nodewright.engine.lifecycle;
 
-/// What a Job is for: the claim that its name makes.
+/// Identifies a Job by the work that it does. The Job's name is derived from it.
 ///
-/// @param nodeWright the NodeWright's name
-/// @param ref package and version; of an interrupt Job, the winner's
-/// @param stage the stage it runs
-/// @param node the full node name
+/// @param ref for an interrupt Job, the package that it was created for
+/// @param node the node's full name
 public record JobKey(String nodeWright, PackageRef ref, Stage stage, String node) {}

@@ -2,34 +2,29 @@ package io.nodewright.engine.lifecycle;
 
 import java.time.Instant;
 
-/// How a Job stands. A suspended Job and one with `FailureTarget` are unfinished, and so is one
-/// that was taken away while a Pod of it still is on the node.
+/// The phase of a Job. It counts as unfinished while it is suspended, has the `FailureTarget`
+/// condition, or is deleted but still has a pod on the node.
 public sealed interface JobPhase {
 
   /// Neither complete nor failed.
   record Unfinished() implements JobPhase {}
 
-  /// The Job controller has decided that it fails, and its Pods still go.
-  ///
-  /// @param since when that was decided
+  /// The Job controller has decided that the Job fails, and its pods are still terminating.
   record Failing(Instant since) implements JobPhase {}
 
-  /// It ended well.
-  ///
-  /// @param at when it completed
+  /// The Job has succeeded.
   record Complete(Instant at) implements JobPhase {}
 
-  /// It ended failed.
+  /// The Job has failed.
   ///
-  /// @param reason of the `Failed` condition, such as `BackoffLimitExceeded`
-  /// @param message of that condition
-  /// @param at when it failed
+  /// @param reason from the `Failed` condition, such as `BackoffLimitExceeded`
+  /// @param message from the same condition
   record Failed(String reason, String message, Instant at) implements JobPhase {}
 
-  /// The Job is not there any more, and a Pod of it still is: what it began may go on.
+  /// The Job was deleted, but one of its pods still exists and may be running.
   record Lost() implements JobPhase {}
 
-  /// Whether the Job may still start Pods, or have one at work.
+  /// Whether the Job may still start a pod, or have one running.
   default boolean unfinished() {
     return switch (this) {
       case Unfinished _, Failing _, Lost _ -> true;

@@ -11,38 +11,33 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// What a finished or failing Job changes in the node's record. Evidence updates an entry that is
-/// open at the Job's stage; it never creates one.
+/// The changes that a finished or failing Job makes to a node's package records. A Job affects only
+/// packages whose record is still at the Job's stage.
 ///
-/// @param put records that change
-/// @param remove records that go
-/// @param failedPermanently whether this is the verdict that the stage failed, to be told once
+/// @param failedPermanently whether the stage has now failed permanently, which is reported once
 public record JobResult(
     SortedMap<PackageRef, PackageRecord> put,
     SortedSet<PackageRef> remove,
     boolean failedPermanently) {
 
-  /// Nothing changes: the postcondition holds already, or the entry is not the Job's any more.
+  /// No change: the result is already recorded, or the record has moved on to another stage.
   public static final JobResult NOTHING =
       new JobResult(Collections.emptySortedMap(), Collections.emptySortedSet(), false);
 
-  /// Copies the collections.
   public JobResult {
     put = Collections.unmodifiableSortedMap(new TreeMap<>(put));
     remove = Collections.unmodifiableSortedSet(new TreeSet<>(remove));
   }
 
-  /// Whether it changes anything.
   public boolean changesRecord() {
     return !put.isEmpty() || !remove.isEmpty();
   }
 
-  /// The result of a finished, unprocessed Job.
+  /// The result of a finished Job that has not been processed.
   ///
-  /// @param job of stage `apply`, `upgrade`, `config`, `post-interrupt` or `uninstall`
-  /// @param entries the node's record
-  /// @param evidence what its Pods tell
-  /// @param interruptFollows whether the package's interrupt comes after its uninstall
+  /// @param job a Job of the stage `apply`, `upgrade`, `config`, `post-interrupt` or `uninstall`
+  /// @param entries the node's package records
+  /// @param interruptFollows tests whether a package needs an interrupt after its uninstall
   public static JobResult ofFinished(
       JobFacts job,
       Map<PackageRef, PackageRecord> entries,
@@ -57,8 +52,8 @@ public record JobResult(
     };
   }
 
-  /// What the Pods of an unfinished Job change: the first genuine failure makes the stage
-  /// `erroring`, later ones count; a running retry changes nothing.
+  /// The result so far of an unfinished Job. The first failed attempt or a stuck pod makes the
+  /// stage `erroring`, and later failures raise its restart count. A running retry changes nothing.
   public static JobResult ofAttempts(
       JobFacts job, Map<PackageRef, PackageRecord> entries, Evidence evidence) {
     PackageRecord entry = entries.get(job.key().ref());
@@ -83,7 +78,7 @@ public record JobResult(
       Predicate<PackageRef> interruptFollows) {
     Stage stage = job.key().stage();
     if (entry.isEmpty() || !entry.get().openAt(stage)) {
-      return NOTHING; // an old Job's success, or one that is recorded already
+      return NOTHING; // the Job is outdated, or its success is already recorded
     }
     return switch (stage) {
       case APPLY -> put(installed(entry.get(), evidence));
@@ -101,8 +96,8 @@ public record JobResult(
         .withPending(entry.pending().replacing(InstalledVersion.NONE));
   }
 
-  /// The version that an unfinished install was replacing is uninstalled next, and one interrupt
-  /// follows both.
+  /// If an unfinished install was replacing another version, that version is uninstalled next. One
+  /// interrupt follows both uninstalls.
   private static JobResult uninstalled(
       PackageRecord entry, Map<PackageRef, PackageRecord> entries, boolean interruptFollows) {
     InstalledVersion before = entry.installed();
@@ -129,7 +124,7 @@ public record JobResult(
     return new JobResult(put, versionsBut(put.keySet(), entry, entries), false);
   }
 
-  /// An upgrade leaves no other version of the package behind.
+  /// A successful upgrade removes the records of the package's other versions.
   private static JobResult upgraded(
       PackageRecord entry, Map<PackageRef, PackageRecord> entries, Evidence evidence) {
     SortedMap<PackageRef, PackageRecord> put = new TreeMap<>();
@@ -144,14 +139,15 @@ public record JobResult(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /// A spent budget counts only with a genuine failure, seen now or recorded before.
+  /// A failed Job fails the stage only if an attempt failed because of the package, as observed now
+  /// or recorded earlier.
   private static JobResult ofFailed(
       JobFacts job, Optional<PackageRecord> entry, Evidence evidence) {
     if (entry.isEmpty() || !entry.get().openAt(job.key().stage())) {
       return NOTHING;
     }
     PackageRecord open = entry.get();
-    // Whatever Pods are left: a failure that made it erroring may be gone from them.
+    // The pod whose failure made the stage erroring may have been deleted since.
     boolean recordedBefore = open.state() == StageState.ERRORING;
     if (!evidence.genuineFailure() && !recordedBefore) {
       return NOTHING;

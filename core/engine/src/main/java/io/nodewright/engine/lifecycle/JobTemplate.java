@@ -5,15 +5,14 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The part of a package Job's Pod template that is compared with the spec. Two equal templates do
+/// The part of a Job's pod template that is compared with the spec. Jobs with equal templates do
 /// the same work; timeouts, tolerations and operator settings are left out on purpose.
 ///
-/// @param initContainers names of the init containers, in order
-/// @param packageImage image of the copy container
-/// @param agentImage image of the agent's containers
-/// @param env the package's environment, without the five operator variables, in order
-/// @param resources of the init containers
-/// @param configKeys keys of the configMap that are mounted
+/// @param initContainers the names of the init containers, in order
+/// @param packageImage the image of the container that copies the package
+/// @param env the package's environment in order, without the variables that the operator adds
+/// @param resources those of the init containers
+/// @param configKeys the mounted ConfigMap keys
 public record JobTemplate(
     List<String> initContainers,
     String packageImage,
@@ -22,25 +21,24 @@ public record JobTemplate(
     Resources resources,
     SortedSet<String> configKeys) {
 
-  /// Of a Job that is not there to be read.
+  /// The value for a Job that no longer exists.
   public static final JobTemplate UNKNOWN =
       new JobTemplate(
           List.of(), "", "", List.of(), new Resources.Unset(), Collections.emptySortedSet());
 
   private static final int LONGEST_CONTAINER_PREFIX = 43;
 
-  /// Copies the collections.
   public JobTemplate {
     initContainers = List.copyOf(initContainers);
     env = List.copyOf(env);
     configKeys = Collections.unmodifiableSortedSet(new TreeSet<>(configKeys));
   }
 
-  /// The template that a package stage has by the spec.
+  /// The template that the spec requires for a stage.
   ///
-  /// @param operatorAgentImage the agent image where the package names none
-  /// @param deliveredKeys keys of the package's ConfigMap as it is: a key that only the spec has is
-  ///   held back with its change, and a mount of it would hang the Pod
+  /// @param operatorAgentImage the agent image, unless the package overrides it
+  /// @param deliveredKeys the keys in the package's ConfigMap. The spec may have more while an edit
+  ///   is held back, and mounting a missing key would keep the pod from starting.
   public static JobTemplate of(
       PackageSpec spec, Stage stage, String operatorAgentImage, SortedSet<String> deliveredKeys) {
     return new JobTemplate(
@@ -52,7 +50,8 @@ public record JobTemplate(
         deliveredKeys);
   }
 
-  /// Names of the copy, work and check containers; no hyphen before `check`.
+  /// The names of the containers that copy the package, run the stage and check it. There is no
+  /// hyphen before `check`.
   public static List<String> containerNames(String packageName, Stage stage) {
     String prefix =
         packageName.substring(0, Math.min(packageName.length(), LONGEST_CONTAINER_PREFIX));

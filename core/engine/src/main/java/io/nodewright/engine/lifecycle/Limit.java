@@ -2,19 +2,17 @@ package io.nodewright.engine.lifecycle;
 
 import java.time.Duration;
 
-/// A duration that a package may set for itself, or leave to whoever gives the default.
+/// An optional duration in a package's spec, such as `stageTimeout`.
 public sealed interface Limit {
 
-  /// The package says nothing.
+  /// Not set, so the default applies.
   record Inherited() implements Limit {}
 
-  /// The package says this, zero included.
-  ///
-  /// @param duration never negative
+  /// Set explicitly, possibly to zero.
   record Given(Duration duration) implements Limit {
-    /// Refuses a negative duration; admission refuses it before.
+    /// Validates the duration.
     ///
-    /// @throws IllegalArgumentException when it is negative
+    /// @throws IllegalArgumentException if it is negative
     public Given {
       if (duration.isNegative()) {
         throw new IllegalArgumentException(duration + " is negative; use 0 or more");
@@ -22,7 +20,7 @@ public sealed interface Limit {
     }
   }
 
-  /// What holds: the given duration, else `fallback`.
+  /// The given duration, or `fallback` if none is set.
   default Duration or(Duration fallback) {
     return switch (this) {
       case Inherited _ -> fallback;

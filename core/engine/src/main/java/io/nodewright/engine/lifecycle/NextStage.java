@@ -4,52 +4,44 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a package has to do next on a node, apart from whether it may do it now.
+/// The next step of a package on a node, regardless of whether it may start now.
 public sealed interface NextStage {
 
-  /// Nothing: it is done, or gone and not wanted.
+  /// The package is done, or has been uninstalled.
   record Nothing() implements NextStage {}
 
-  /// The recorded stage is to be worked on: its Job runs, is about to exist, or is missing and made
-  /// again.
+  /// Continue the recorded stage. Its Job is running, or has to be created.
   ///
-  /// @param record as it has to be before the Job is created; equal to the stored one when nothing
-  ///   changes
+  /// @param record must be stored before the Job is created; it may equal the stored one
   record Continue(PackageRecord record) implements NextStage {}
 
-  /// A stage is to begin.
+  /// Begin a new stage.
   ///
-  /// @param record as it has to be stored before the Job is created
+  /// @param record must be stored before the Job is created
   record Begin(PackageRecord record) implements NextStage {}
 
-  /// The stage's Job failed permanently; nothing runs until somebody clears it.
-  ///
-  /// @param record the stored one
+  /// The stage's Job has failed permanently. Nothing runs until the Job is deleted or the package
+  /// changes.
   record TimedOut(PackageRecord record) implements NextStage {}
 
-  /// The package owes an interrupt at this point.
-  ///
-  /// @param record the stored one
+  /// The package needs an interrupt next.
   record OwesInterrupt(PackageRecord record) implements NextStage {}
 
-  /// Its uninstall's interrupt is done: the record goes, whether its uninstall is still asked for
-  /// or not.
-  ///
-  /// @param record the stored one
+  /// Remove the record, because the uninstall and its interrupt have finished. This applies even if
+  /// the uninstall has been cancelled since.
   record Remove(PackageRecord record) implements NextStage {}
 
-  /// A running uninstall was cancelled: its Job goes first, then the package starts over.
+  /// A running uninstall was cancelled. Delete its Job, then install the package again.
   ///
-  /// @param record as it has to be once the Job is gone
+  /// @param record to be stored once the Job is gone
   record Cancel(PackageRecord record) implements NextStage {}
 
-  /// Works out the next stage.
+  /// Determines a package's next step.
   ///
-  /// @param spec the package
-  /// @param entries the node's record
-  /// @param failedForGood whether the Job of the recorded stage stands as failed and processed
-  /// @param uninstall whether its uninstall is asked for
-  /// @param changedKeys config keys that changed beyond what the record shows
+  /// @param entries the node's package records
+  /// @param failedForGood whether the recorded stage has failed permanently
+  /// @param uninstall whether the package's uninstall is requested
+  /// @param changedKeys changed config keys that the record does not list
   static NextStage of(
       PackageSpec spec,
       Map<PackageRef, PackageRecord> entries,
@@ -108,15 +100,15 @@ public sealed interface NextStage {
     boolean leaves = entry.state() == StageState.COMPLETE || failedForGood;
     return leaves
         ? new Begin(entry.movedTo(Stage.UNINSTALL, spec))
-        : new Continue(entry); // the stage in flight runs to its end
+        : new Continue(entry); // the running stage finishes before the uninstall
   }
 
   private static NextStage open(PackageRecord entry, boolean failedForGood) {
     return failedForGood ? new TimedOut(entry) : new Continue(entry);
   }
 
-  /// The first record of a run that takes over from `previous`, and inherits what the host has and
-  /// is owed.
+  /// The first record of a run that replaces `previous`. It inherits the installed version, the
+  /// config digest and the pending config interrupts.
   private static PackageRecord after(PackageRecord previous, PackageSpec spec) {
 
     return PackageRecord.starting(
@@ -126,7 +118,7 @@ public sealed interface NextStage {
         .withPending(new PendingWork(previous.pending().changedKeys(), "", previous.installed()));
   }
 
-  /// An upgrade assumes a whole installation, so an unfinished `apply` or an uninstall rules it
+  /// An upgrade requires a complete installation, so an unfinished `apply` or an uninstall rules it
   /// out.
   private static boolean upgrades(PackageRecord previous, PackageSpec spec) {
     if (previous.inUninstallCycle() || (previous.installing() && previous.stage() == Stage.APPLY)) {

@@ -5,13 +5,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// All that a node remembers for one NodeWright, or why that cannot be read.
+/// The parsed annotation `nodeState_<nw>`: a node's package records for one NodeWright, or why they
+/// cannot be read.
 public sealed interface NodeState {
 
-  /// Nothing recorded: equal to an absent annotation and to `{}`.
+  /// No records. Both an absent annotation and `{}` parse to this.
   NodeState EMPTY = new Known(Collections.emptySortedMap());
 
-  /// This record as it is copied to a status: without what only the node keeps.
+  /// A copy for `status.nodeState`, without the fields that are stored only on the node.
   NodeState published();
 
   /// The readable records; none if the annotation is unreadable.
@@ -19,16 +20,14 @@ public sealed interface NodeState {
     return state instanceof Known(var entries) ? entries : Collections.emptySortedMap();
   }
 
-  /// A record that was understood.
+  /// A successfully parsed annotation.
   ///
-  /// @param entries the packages' records by name and version; an absent one means not installed
+  /// @param entries by package name and version; a package without a record is not installed
   record Known(SortedMap<PackageRef, PackageRecord> entries) implements NodeState {
-    /// Copies the entries.
     public Known {
       entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
     }
 
-    /// The record of that package and version.
     public Optional<PackageRecord> entry(PackageRef ref) {
       return Optional.ofNullable(entries.get(ref));
     }
@@ -36,7 +35,7 @@ public sealed interface NodeState {
     @Override
     public NodeState published() {
       if (publishable()) {
-        return this; // nearly always
+        return this; // avoids a copy
       }
       SortedMap<PackageRef, PackageRecord> copies = new TreeMap<>();
       entries.forEach((ref, record) -> copies.put(ref, record.published()));
@@ -53,9 +52,10 @@ public sealed interface NodeState {
     }
   }
 
-  /// A record that cannot be read; nothing is started or judged on the node until it is repaired.
+  /// An annotation that cannot be parsed. No Job is started or processed on the node until it is
+  /// repaired.
   ///
-  /// @param problem what is wrong with it, for people
+  /// @param problem the parse error
   record Unreadable(String problem) implements NodeState {
 
     @Override

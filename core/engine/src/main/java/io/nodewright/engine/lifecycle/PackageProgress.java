@@ -5,21 +5,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 
-/// Definitions on one package of one node, from the record and the spec alone.
+/// Predicates on a package's progress on one node. They depend only on the node's records and the
+/// spec.
 public final class PackageProgress {
 
   private PackageProgress() {}
 
-  /// Whether its uninstall is asked for.
+  /// Whether the package supports uninstall, and either `uninstall.apply` or the NodeWright's
+  /// deletion requests it.
   public static boolean uninstallRequested(PackageSpec spec, boolean nodeWrightDeleting) {
     return spec.uninstallEnabled() && (spec.uninstallApply() || nodeWrightDeleting);
   }
 
-  /// Whether a stage in flight has to end although the NodeWright is being deleted: the uninstall
-  /// of its package may not begin before, also where its Job was lost.
+  /// Whether an unfinished stage must run to its end although the NodeWright is being deleted. The
+  /// package's uninstall cannot begin before that, even if the stage's Job was lost.
   ///
-  /// @param record at the stage
-  /// @param uninstall whether the package's uninstall is asked for
+  /// @param uninstall whether the package's uninstall is requested
   public static boolean mustEnd(
       Map<PackageRef, PackageRecord> entries, PackageRecord record, boolean uninstall) {
     PackageRecord stored = entries.get(record.ref());
@@ -29,17 +30,17 @@ public final class PackageProgress {
         && stored.state() != StageState.COMPLETE;
   }
 
-  /// Whether the package still counts on this node: all do but those whose uninstall is asked for
-  /// and done.
+  /// Whether the package still counts on this node. Only one whose requested uninstall has finished
+  /// does not.
   public static boolean active(
       PackageSpec spec, Map<PackageRef, PackageRecord> entries, boolean nodeWrightDeleting) {
     return !uninstallRequested(spec, nodeWrightDeleting)
         || CurrentRecords.named(entries, spec.name()).isPresent();
   }
 
-  /// Whether an interrupt is owed: its own while the flag is set, or one of a changed config key.
+  /// Whether the package needs an interrupt: its own is pending, or a changed config key has one.
   ///
-  /// @param changedKeys keys that changed beyond what the record shows
+  /// @param changedKeys changed config keys that the record does not list
   public static boolean owesInterrupt(
       PackageSpec spec, PackageRecord entry, Collection<String> changedKeys) {
     if (entry.interruptPending() && spec.interrupt() instanceof Interrupt.Of) {
@@ -49,8 +50,7 @@ public final class PackageProgress {
     return !keys.isEmpty() && !spec.interrupting(keys).isEmpty();
   }
 
-  /// Whether the host runs the package as `spec` has it: that version, that config, and no stage or
-  /// interrupt left.
+  /// Whether the host has the version and config in `spec`, with no stage or interrupt left to run.
   public static boolean done(
       PackageSpec spec, Map<PackageRef, PackageRecord> entries, Collection<String> changedKeys) {
     PackageRecord entry = CurrentRecords.of(entries, spec).orElse(null);
@@ -71,15 +71,15 @@ public final class PackageProgress {
   ///
   /// @deprecated use [#done]
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // the engine depends only on the JDK
+  @SuppressWarnings("InlineMeSuggester") // the suggested annotation would add a dependency
   public static boolean doneForGood(
       PackageSpec spec, Map<PackageRef, PackageRecord> entries, Collection<String> changedKeys) {
     return done(spec, entries, changedKeys);
   }
 
-  /// Whether the record of the spec's version is history.
+  /// Whether the spec's version has a record, but another version has run since.
   ///
-  /// @deprecated use [CurrentRecords], which leaves history out
+  /// @deprecated use [CurrentRecords], which leaves out such records
   @Deprecated
   public static boolean ranSince(PackageSpec spec, Map<PackageRef, PackageRecord> entries) {
     return entries.containsKey(spec.ref())
@@ -88,10 +88,10 @@ public final class PackageProgress {
             .isPresent();
   }
 
-  /// The definition of a complete node: each package is done, or is to be uninstalled and has no
-  /// record in any version.
+  /// Whether the node is complete: each package is done, or is to be uninstalled and has no record
+  /// in any version.
   ///
-  /// @param changedKeys by package name, config keys that changed beyond what the records show
+  /// @param changedKeys by package name, changed config keys that the records do not list
   public static boolean nodeComplete(
       NodeState state,
       Map<String, PackageSpec> packages,

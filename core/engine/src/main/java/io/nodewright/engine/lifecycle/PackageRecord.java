@@ -8,21 +8,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/// What a node records of one package: one member of the annotation `nodeState_<nw>`.
+/// The state of one package version on a node: one entry in the annotation `nodeState_<nw>`.
 ///
-/// @param ref name and version
-/// @param image the bare image of the spec, without tag or digest
-/// @param containerSha the pinned digest of the recorded run; empty when none is pinned
-/// @param stage the current stage
-/// @param state how far that stage is
-/// @param restarts failed attempts of the current stage, 0 or more
-/// @param interruptPending whether the package's own interrupt is still owed on this node
+/// @param image the image from the spec, without tag or digest
+/// @param containerSha the digest that the recorded run was pinned to; empty if none
+/// @param restarts failed attempts of the current stage
+/// @param interruptPending whether the package's own interrupt has yet to run on this node
 /// @param sequence among the records of one package, the highest is current and the rest are
 ///   history
-/// @param unknownMembers members that something newer wrote, as JSON text by name; kept untouched
+/// @param unknownMembers JSON fields that a newer version wrote, by name; they are preserved
 /// @param configDigest the [ConfigChecksum#digest] that `apply`, `upgrade` or `config` last started
 ///   with; empty if unknown
-/// @param pending what else the run owes
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record PackageRecord(
@@ -88,7 +84,6 @@ public record PackageRecord(
         PendingWork.NONE);
   }
 
-  /// Copies the unknown members.
   public PackageRecord {
     unknownMembers =
         unknownMembers.isEmpty()
@@ -96,7 +91,7 @@ public record PackageRecord(
             : Collections.unmodifiableSortedMap(new TreeMap<>(unknownMembers));
   }
 
-  /// A record of a stage that starts now, for the package as the spec has it.
+  /// The record for a stage that starts now, with the spec's version and image.
   public static PackageRecord starting(PackageSpec spec, Stage stage, boolean interruptPending) {
     return new PackageRecord(
         spec.ref(),
@@ -110,7 +105,7 @@ public record PackageRecord(
         Collections.emptySortedMap());
   }
 
-  /// This record at the start of another stage, with the spec's image.
+  /// A copy at the start of another stage, with the spec's image.
   public PackageRecord movedTo(Stage next, PackageSpec spec) {
     boolean interrupted = next == Stage.POST_INTERRUPT;
     boolean replaces =
@@ -135,48 +130,45 @@ public record PackageRecord(
         left);
   }
 
-  /// This record with another state of the same stage.
   public PackageRecord with(StageState newState, int newRestarts) {
     return toBuilder().state(newState).restarts(newRestarts).build();
   }
 
-  /// This record with another config digest.
   public PackageRecord withConfigDigest(String digest) {
     return toBuilder().configDigest(digest).build();
   }
 
-  /// This record with other pending work.
   public PackageRecord withPending(PendingWork work) {
     return toBuilder().pending(work).build();
   }
 
-  /// This record, owing the package's own interrupt or not.
   public PackageRecord withInterruptPending(boolean owed) {
     return toBuilder().interruptPending(owed).build();
   }
 
-  /// This record with another sequence number.
+  /// A copy with another [#sequence].
   public PackageRecord inSequence(int place) {
     return toBuilder().sequence(place).build();
   }
 
-  /// This record once the host has been given the spec's config: it owes the interrupts of the keys
-  /// that changed.
+  /// A copy for a stage that runs with the spec's config. The interrupts of the changed keys become
+  /// pending.
   ///
-  /// @param alsoChanged keys that changed beyond what this record shows
+  /// @param alsoChanged changed config keys that this record does not list
   public PackageRecord withConfigOf(PackageSpec spec, Collection<String> alsoChanged) {
     return withConfigDigest(spec.checksum().digest())
         .withPending(pending.withChangedKeys(owedKeys(spec, alsoChanged)));
   }
 
-  /// This record if its stage may have run with either the recorded config or the spec's.
+  /// A copy for a stage that may have run with either the recorded config or the spec's.
   public PackageRecord withUncertainConfig(PackageSpec spec) {
     return withConfigOf(spec, List.of()).withConfigDigest(ConfigChecksum.uncertain(configDigest));
   }
 
-  /// The keys whose interrupts the node owes, or will owe once it has the spec's config.
+  /// The changed config keys whose interrupts are pending, or will be once the node has the spec's
+  /// config.
   ///
-  /// @param alsoChanged keys that changed beyond what this record shows
+  /// @param alsoChanged changed config keys that this record does not list
   public SortedSet<String> owedKeys(PackageSpec spec, Collection<String> alsoChanged) {
     if (alsoChanged.isEmpty() && !spec.checksum().differsFrom(configDigest)) {
       return pending.changedKeys();
@@ -187,7 +179,7 @@ public record PackageRecord(
     return spec.interrupting(keys);
   }
 
-  /// Whether `config` has started with other data than the spec's.
+  /// Whether `config` has started with data that differs from the spec's.
   public boolean configOutdated(PackageSpec spec) {
     return !stage.before(Stage.CONFIG) && spec.checksum().differsFrom(configDigest);
   }
@@ -207,7 +199,7 @@ public record PackageRecord(
     return new InstalledVersion(ref.version(), image, containerSha);
   }
 
-  /// Whether it has nothing that only the node keeps.
+  /// Whether the record has none of the fields that [#published] removes.
   public boolean publishable() {
     return sequence == 0
         && configDigest.isEmpty()
@@ -215,7 +207,7 @@ public record PackageRecord(
         && pending.equals(PendingWork.NONE);
   }
 
-  /// This record as it is copied to a status: without what only the node keeps.
+  /// A copy for `status.nodeState`, without the fields that are stored only on the node.
   public PackageRecord published() {
     return publishable()
         ? this
@@ -231,17 +223,17 @@ public record PackageRecord(
             Collections.emptySortedMap());
   }
 
-  /// Whether the record stands at `(stage, state)`.
+  /// Whether the record has this stage and state.
   public boolean at(Stage wanted, StageState wantedState) {
     return stage == wanted && state == wantedState;
   }
 
-  /// Whether a Job of `wanted` may still change this record.
+  /// Whether the record is unfinished at this stage, so that the stage's Job may still change it.
   public boolean openAt(Stage wanted) {
     return stage == wanted && state.open();
   }
 
-  /// Whether the package is in the uninstall cycle.
+  /// Whether the stage is `uninstall` or `uninstall-interrupt`.
   public boolean inUninstallCycle() {
     return stage.isUninstall();
   }

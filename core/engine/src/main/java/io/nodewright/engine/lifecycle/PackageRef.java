@@ -9,9 +9,9 @@ public record PackageRef(String name, String version) implements Comparable<Pack
 
   private static final char SEPARATOR = '|';
 
-  /// Refuses blank parts and a name that holds the separator.
+  /// Validates the name and version.
   ///
-  /// @throws IllegalArgumentException naming the wrong part
+  /// @throws IllegalArgumentException if either is blank, or the name contains `|`
   public PackageRef {
     if (name.isBlank() || name.contains("|")) {
       throw new IllegalArgumentException("package name \"" + name + "\" is blank or holds a \"|\"");
@@ -21,9 +21,9 @@ public record PackageRef(String name, String version) implements Comparable<Pack
     }
   }
 
-  /// Reads a unique name such as `tuning|1.2.3`.
+  /// Parses a [#key] such as `tuning|1.2.3`.
   ///
-  /// @throws IllegalArgumentException naming the wrong part
+  /// @throws IllegalArgumentException if it is malformed
   public static PackageRef parse(String key) {
     int bar = key.indexOf('|');
     if (bar < 0) {
@@ -32,18 +32,18 @@ public record PackageRef(String name, String version) implements Comparable<Pack
     return new PackageRef(key.substring(0, bar), key.substring(bar + 1));
   }
 
-  /// The unique name, such as `tuning|1.2.3`.
+  /// The key in the node's state annotation, such as `tuning|1.2.3`.
   public String key() {
     return name + "|" + version;
   }
 
-  /// The form of messages, such as `tuning:1.2.3`.
+  /// The form used in messages, such as `tuning:1.2.3`.
   public String shown() {
     return name + ":" + version;
   }
 
-  /// Orders by unique name, as the members of the node annotation are. The unique names are not
-  /// built for it: maps of records compare all the time.
+  /// Orders by [#key], like the entries of the node annotation. It avoids building the keys,
+  /// because sorted maps of records call it very often.
   @Override
   public int compareTo(PackageRef other) {
     int byName = name.compareTo(other.name);

@@ -8,23 +8,19 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// A package as the spec wants it, decoded.
+/// A decoded entry of `spec.packages`.
 ///
-/// @param ref name and version
-/// @param image the bare repository
-/// @param containerSha the pinned digest; empty when none is pinned
-/// @param agentImageOverride full agent image of this package; empty for the operator's
-/// @param interrupt the package's own interrupt
-/// @param dependsOn versions by package name that must be complete first on the node
+/// @param image the repository, without tag or digest
+/// @param containerSha the pinned digest; empty if none
+/// @param agentImageOverride empty to use the operator's default
+/// @param dependsOn by name, the package versions that must complete on the node first
 /// @param configMap config files by key
-/// @param configInterrupts interrupts by configMap key or `*` glob
-/// @param env environment in spec order
-/// @param resources requests and limits
-/// @param gracefulShutdown grace of the package's Pods
-/// @param stageTimeout bound of one attempt of a stage; zero means none
-/// @param uninstallEnabled whether the package ships uninstall scripts
-/// @param uninstallApply whether its uninstall is asked for
-/// @param checksum of `configMap`; derived by the other constructor, because every node compares it
+/// @param configInterrupts interrupts by `configMap` key or `*` glob
+/// @param gracefulShutdown the termination grace period of the package's pods
+/// @param stageTimeout the timeout of one attempt of a stage; zero for none
+/// @param uninstallEnabled whether the package has uninstall scripts
+/// @param uninstallApply whether its uninstall is requested
+/// @param checksum the checksum of `configMap`, computed once because every node compares it
 public record PackageSpec(
     PackageRef ref,
     String image,
@@ -45,7 +41,7 @@ public record PackageSpec(
   /// More changed keys than this are recorded as their patterns.
   private static final int MAX_CHANGED_KEYS = 16;
 
-  /// Derives the checksum.
+  /// Computes the checksum from the config.
   public PackageSpec(
       PackageRef ref,
       String image,
@@ -79,7 +75,6 @@ public record PackageSpec(
         ConfigChecksum.of(configMap, configInterrupts.keySet()));
   }
 
-  /// Copies the collections.
   public PackageSpec {
     dependsOn = Collections.unmodifiableSortedMap(new TreeMap<>(dependsOn));
     configMap = Collections.unmodifiableSortedMap(new TreeMap<>(configMap));
@@ -87,25 +82,23 @@ public record PackageSpec(
     env = List.copyOf(env);
   }
 
-  /// The package's name.
   public String name() {
     return ref.name();
   }
 
-  /// The image that the kubelet pulls: by digest when one is pinned, else by version, in which `+`
-  /// cannot stand.
+  /// The image to pull: by digest if one is pinned, otherwise by version. A tag cannot contain `+`,
+  /// so it becomes `-`.
   public String pulledImage() {
     return containerSha.isEmpty()
         ? image + ":" + ref.version().replace('+', '-')
         : image + "@" + containerSha;
   }
 
-  /// The agent image of this package.
+  /// The package's own agent image, or else the operator's.
   public String agentImage(String operatorAgentImage) {
     return agentImageOverride.isEmpty() ? operatorAgentImage : agentImageOverride;
   }
 
-  /// This package with other config data.
   public PackageSpec withConfigMap(SortedMap<String, String> data) {
     return new PackageSpec(
         ref,
@@ -124,7 +117,7 @@ public record PackageSpec(
         uninstallApply);
   }
 
-  /// This package at a version that a node has.
+  /// A copy with the version and image that a node has installed.
   public PackageSpec at(InstalledVersion other) {
     return new PackageSpec(
         new PackageRef(name(), other.version()),
@@ -144,8 +137,8 @@ public record PackageSpec(
         checksum);
   }
 
-  /// Those of the config keys that have an interrupt. Many keys are replaced by the patterns that
-  /// match them, which select the same interrupts.
+  /// The keys among `keys` that have a config interrupt. If there are too many, returns the
+  /// patterns that match them instead, which select the same interrupts.
   public SortedSet<String> interrupting(Collection<String> keys) {
     SortedSet<String> matched = new TreeSet<>();
     SortedSet<String> patterns = new TreeSet<>();

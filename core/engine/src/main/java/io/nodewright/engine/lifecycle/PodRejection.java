@@ -13,7 +13,7 @@ import java.util.TreeSet;
 public record PodRejection(Instant readAt, String message) {
   private static final String PREFIX = "FailedCreate ";
 
-  /// Finds it among a Job's notes.
+  /// Parses the rejection from a Job's notes; empty if they have none.
   public static Optional<PodRejection> of(SortedSet<String> notes) {
     return notes.stream()
         .filter(note -> note.matches(PREFIX + "\\d{1,12}( .*)?"))

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 ///
 /// @param since when the pod was created
 public record PullFailure(String image, Instant since) {
-  /// Registries often fail briefly, and the kubelet retries.
+  /// The delay before a failure is reported. Registries often fail briefly, and the kubelet
+  /// retries.
   private static final Duration GRACE = Duration.ofMinutes(2);
 
   /// The kubelet alternates between `ErrImagePull` and `ImagePullBackOff`.
@@ -30,7 +31,7 @@ public record PullFailure(String image, Instant since) {
     return Optional.empty();
   }
 
-  /// When it is reported in a condition.
+  /// When the failure is first reported in a condition.
   public Instant reportAt() {
     return since.plus(GRACE);
   }

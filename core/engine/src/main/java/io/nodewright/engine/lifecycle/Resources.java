@@ -2,33 +2,28 @@ package io.nodewright.engine.lifecycle;
 
 import java.math.BigDecimal;
 
-/// Requests and limits of a package's containers: all four or none.
+/// The CPU and memory requests and limits of a package's containers. Either all four are set, or
+/// none.
 public sealed interface Resources {
 
-  /// None set; the namespace's LimitRange may fill in.
+  /// None is set, so the namespace's LimitRange may supply defaults.
   record Unset() implements Resources {}
 
-  /// All four set. Values compare as numbers, `1000m` = `1`; the text is what the spec says.
-  ///
-  /// @param cpuRequest cores
-  /// @param cpuLimit cores
-  /// @param memoryRequest bytes
-  /// @param memoryLimit bytes
+  /// All four are set. CPU is in cores, and memory in bytes.
   record Given(Amount cpuRequest, Amount cpuLimit, Amount memoryRequest, Amount memoryLimit)
       implements Resources {}
 
-  /// A quantity.
+  /// A Kubernetes quantity.
   ///
-  /// @param text as written
-  /// @param value its number
+  /// @param text as written in the spec
   record Amount(String text, BigDecimal value) {
-    /// Equal numbers are equal amounts, whatever the text.
+    /// Compares the values only, so `1000m` equals `1`.
     @Override
     public boolean equals(Object other) {
       return other instanceof Amount amount && value.compareTo(amount.value) == 0;
     }
 
-    /// Equal amounts read the same.
+    /// The normalized value, which is the same for equal amounts.
     @Override
     public String toString() {
       return value.stripTrailingZeros().toPlainString();

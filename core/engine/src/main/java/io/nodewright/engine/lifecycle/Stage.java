@@ -2,7 +2,8 @@ package io.nodewright.engine.lifecycle;
 
 import java.util.Optional;
 
-/// The phase a package is in on a node: exactly these seven words. A check is never a stage.
+/// A stage in a package's lifecycle on a node. A check is part of its stage, not a stage of its
+/// own.
 public enum Stage {
   UNINSTALL("uninstall", 0),
   UNINSTALL_INTERRUPT("uninstall-interrupt", 1),
@@ -20,7 +21,7 @@ public enum Stage {
     this.progress = progress;
   }
 
-  /// The word as written on nodes, Jobs and in status.
+  /// The value in node annotations, Jobs and the status.
   public String word() {
     return word;
   }
@@ -36,7 +37,7 @@ public enum Stage {
     return progress > other.progress;
   }
 
-  /// Whether the stage belongs to the uninstall lane.
+  /// Whether this is `uninstall` or `uninstall-interrupt`.
   public boolean isUninstall() {
     return this == UNINSTALL || this == UNINSTALL_INTERRUPT;
   }
@@ -46,7 +47,7 @@ public enum Stage {
     return this == INTERRUPT || this == UNINSTALL_INTERRUPT;
   }
 
-  /// The stage of that word; empty when there is none.
+  /// Parses a [#word]; empty if it is unknown.
   public static Optional<Stage> of(String word) {
     for (Stage stage : values()) {
       if (stage.word.equals(word)) {

@@ -2,15 +2,15 @@ package io.nodewright.engine.lifecycle;
 
 import java.util.Optional;
 
-/// How far a package's stage is: exactly these five words.
+/// The state of a package's current stage.
 public enum StageState {
   IN_PROGRESS("in_progress"),
-  /// At least one genuine failure was seen and no success yet; stays while a retry runs.
+  /// An attempt has failed and none has succeeded yet. The state stays while a retry runs.
   ERRORING("erroring"),
   COMPLETE("complete"),
   /// Only at stage `interrupt`: another package's interrupt Job covers this one.
   SKIPPED("skipped"),
-  /// Never written by us; read as "not complete" (hand edits).
+  /// Never written by the operator, but possible after a manual edit. Treated as not complete.
   UNKNOWN("unknown");
 
   private final String word;
@@ -19,18 +19,17 @@ public enum StageState {
     this.word = word;
   }
 
-  /// The word as written on nodes and in status.
+  /// The value in node annotations and the status.
   public String word() {
     return word;
   }
 
-  /// Whether work on the stage may still change the record: neither complete nor covered by another
-  /// package.
+  /// Whether the stage is unfinished: neither complete nor covered by another package's interrupt.
   public boolean open() {
     return this != COMPLETE && this != SKIPPED;
   }
 
-  /// The state of that word; empty when there is none.
+  /// Parses a [#word]; empty if it is unknown.
   public static Optional<StageState> of(String word) {
     for (StageState state : values()) {
       if (state.word.equals(word)) {

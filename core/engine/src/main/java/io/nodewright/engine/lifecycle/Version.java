@@ -17,7 +17,7 @@ public final class Version implements Comparable<Version> {
     this.preRelease = preRelease;
   }
 
-  /// Reads a version; empty when the text is none.
+  /// Parses a version; empty if the text is invalid.
   public static Optional<Version> parse(String text) {
     String rest = text.startsWith("v") ? text.substring(1) : text;
     int plus = rest.indexOf('+');
@@ -47,7 +47,7 @@ public final class Version implements Comparable<Version> {
         new Version(List.of(numbers), dash < 0 ? List.of() : List.of(pre.split("\\.", -1))));
   }
 
-  /// Whether `left` is lower than `right`; false when either is no version.
+  /// Whether `left` is lower than `right`; false if either is invalid.
   public static boolean lower(String left, String right) {
     Optional<Version> a = parse(left);
     Optional<Version> b = parse(right);

@@ -1,5 +1,5 @@
-/// One package on one node: what is recorded of it, which stage comes next, and what a Job's end
-/// means for the record. Knows nothing of other nodes, batches or order.
+/// The lifecycle of one package on one node: its record, its next stage, and how a Job's result
+/// changes the record. Nothing here depends on other nodes, batches or the order of NodeWrights.
 @NullMarked
 package io.nodewright.engine.lifecycle;
 

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 
-/// The changes to make to MaintenancePolicies.
+/// The result of allocating MaintenancePolicy slots: the changes to write.
 ///
 /// @param updates policies with a new status, each to be stored only at its resourceVersion
 /// @param confirm nodes whose availability and health a live read must confirm first
@@ -22,7 +22,6 @@ public record Allocation(
     this(updates, confirm, requeueAt, ByName.empty());
   }
 
-  /// Copies the lists.
   public Allocation {
     updates = List.copyOf(updates);
     confirm = List.copyOf(confirm);

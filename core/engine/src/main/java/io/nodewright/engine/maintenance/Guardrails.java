@@ -14,7 +14,8 @@ import java.util.SortedMap;
 /// @param windows empty if disruptions may start at any time
 /// @param nodeChecks CEL expressions by check name
 /// @param prometheusChecks PromQL queries by check name
-/// @param healthTimeout how long a returned node may fail before it is erroring; zero for no limit
+/// @param healthTimeout how long a node may fail its checks after its work before it is erroring;
+///   zero for no limit
 /// @param uncordonAfterHealthy whether a node stays cordoned until it passes its checks
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
@@ -65,7 +66,6 @@ public record Guardrails(
         false);
   }
 
-  /// Copies the collections.
   public Guardrails {
     if (maxDomains < 0 || soak.isNegative() || healthTimeout.isNegative()) {
       throw new IllegalArgumentException(

@@ -7,11 +7,11 @@ import java.util.TreeMap;
 /// The failures of one policy's health checks.
 ///
 /// @param failure why no new node may start, such as a firing alert; empty if nothing fails
-/// @param nodeFailures why a returned node fails its checks, by node name
-/// @param trial how the node checks did on a sample of today's nodes
+/// @param nodeFailures by node name, why a node fails its checks after its work
+/// @param trial the result of the node checks on a sample of nodes in service
 public record HealthFacts(String failure, SortedMap<String, String> nodeFailures, Trial trial) {
 
-  /// Facts without a trial.
+  /// Results without a [Trial].
   public HealthFacts(String failure, SortedMap<String, String> nodeFailures) {
     this(failure, nodeFailures, Trial.NONE);
   }
@@ -28,7 +28,6 @@ public record HealthFacts(String failure, SortedMap<String, String> nodeFailures
   /// Every check passes.
   public static final HealthFacts PASSING = new HealthFacts("", new TreeMap<>());
 
-  /// Copies the map.
   public HealthFacts {
     nodeFailures = ByName.copyOf(nodeFailures);
   }

@@ -30,7 +30,8 @@ public record MaintenancePolicyView(
     this(name, uid, resourceVersion, generation, spec, problems, override, status, "");
   }
 
-  /// A policy that is known to exist but cannot be read. It could select any node, so it holds all.
+  /// A placeholder for a policy that exists but cannot be read. It could select any node, so it
+  /// blocks disruptions on all of them.
   public static MaintenancePolicyView unreadable(String name, String readError) {
     return new MaintenancePolicyView(
         name,
@@ -49,12 +50,10 @@ public record MaintenancePolicyView(
     return readError.isEmpty();
   }
 
-  /// Copies the problems.
   public MaintenancePolicyView {
     problems = List.copyOf(problems);
   }
 
-  /// This policy with another status.
   public MaintenancePolicyView withStatus(MaintenanceStatus next) {
     return new MaintenancePolicyView(
         name, uid, resourceVersion, generation, spec, problems, override, next, readError);

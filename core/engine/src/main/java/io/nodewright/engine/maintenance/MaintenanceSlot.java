@@ -9,7 +9,7 @@ import java.util.Map;
 /// @param since when the phase began
 /// @param disrupted whether stages have run, so that the node must be verified
 /// @param message why the node is unhealthy; otherwise empty
-/// @param location where the node is, which must be known after its Node is gone
+/// @param location stored here, because it is still needed if the Node is deleted
 public record MaintenanceSlot(
     String nodeWright,
     Phase phase,
@@ -24,7 +24,8 @@ public record MaintenanceSlot(
     this(nodeWright, phase, since, disrupted, message, Location.UNKNOWN);
   }
 
-  /// The limits besides `maxUnavailable` that a node counts against.
+  /// A node's topology domain and control-plane role, which have their own limits besides
+  /// `maxUnavailable`.
   ///
   /// @param domain the value of the policy's topology label; empty if there is none
   public record Location(String domain, boolean controlPlane) {
@@ -43,7 +44,7 @@ public record MaintenanceSlot(
     return new MaintenanceSlot(nodeWright, phase, since, disrupted, message, where);
   }
 
-  /// Where a slot is in its life cycle.
+  /// The phases of a slot.
   public enum Phase {
     /// The node may be cordoned and drained.
     CLAIMED("Claimed"),
@@ -51,9 +52,9 @@ public record MaintenanceSlot(
     WORKING("Working"),
     /// The claim was withdrawn. It still counts briefly, because a cordon may be in flight.
     REVOKED("Revoked"),
-    /// The node has returned, but is not Ready or fails a check.
+    /// The work has ended, but the node is not Ready or fails a check.
     UNHEALTHY("Unhealthy"),
-    /// The node has returned and is healthy.
+    /// The work has ended and the node is healthy. It keeps the slot for the policy's soak time.
     SOAKING("Soaking"),
     /// The Node was deleted during the work. Its machine may register again.
     MISSING("Missing");

@@ -38,29 +38,30 @@ public record MaintenanceStatus(
     this(slots, turns, selected, unavailable, maxUnavailable, nextWindow, conditions, List.of());
   }
 
-  /// Keeps the status well below etcd's object size limit.
+  /// The limit on slots, which keeps the status well below etcd's object size limit.
   public static final int MAX_SLOTS = 1_000;
 
-  /// Condition: another node may be disrupted.
+  /// The condition that is true if another node may be disrupted.
   public static final String ALLOWED = "DisruptionAllowed";
 
-  /// Condition: no check holds the policy as a whole.
+  /// The condition that is true if no cluster-wide health check is failing.
   public static final String HEALTHY = "Healthy";
 
-  /// Condition, present only while an override is active.
+  /// The condition that is present only while an override is active.
   public static final String OVERRIDDEN = "Overridden";
 
-  /// Condition: the selector matches a node, and a selected node has the topology label.
+  /// The condition that is true if the selector matches a node, and a selected node has the
+  /// topology label.
   public static final String MATCHED = "NodesMatched";
 
-  /// Condition, present once the node checks were tried: each passes on some node.
+  /// The condition that is true if each node check passes on some node. Absent until the checks
+  /// have been tried.
   public static final String CHECKS_PASS = "NodeChecksPass";
 
   /// The status of a new policy.
   public static final MaintenanceStatus NONE =
       new MaintenanceStatus(new TreeMap<>(), new TreeMap<>(), 0, 0, 0, Instant.MAX, List.of());
 
-  /// Copies the collections.
   public MaintenanceStatus {
     slots = ByName.copyOf(slots);
     turns = ByName.copyOf(turns);
@@ -68,7 +69,6 @@ public record MaintenanceStatus(
     nextOpenings = List.copyOf(nextOpenings);
   }
 
-  /// The condition of that type.
   public Optional<Condition> condition(String type) {
     return conditions.stream().filter(each -> each.type().equals(type)).findFirst();
   }

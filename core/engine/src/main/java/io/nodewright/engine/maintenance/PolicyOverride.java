@@ -6,15 +6,13 @@ import java.time.Instant;
 ///
 /// @param ignoreLimits whether it also suspends `maxUnavailable` and `topology`
 public record PolicyOverride(Instant until, String reason, boolean ignoreLimits) {
-  /// No override.
   public static final PolicyOverride NONE = new PolicyOverride(Instant.MIN, "", false);
 
-  /// Whether it has yet to expire.
   public boolean activeAt(Instant now) {
     return now.isBefore(until);
   }
 
-  /// What is suspended, until when and why.
+  /// A message that says what is suspended, until when and why.
   public String describe() {
     return "%swindows, soak and health checks are suspended until %s%s"
         .formatted(

@@ -4,14 +4,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;
 
-/// What a node has to prove to one MaintenancePolicy after disruptive work. It is stored on the
-/// Node before that work starts, and removed after the soak.
+/// The health checks and soak that a node must pass for one MaintenancePolicy after disruptive
+/// work. It is stored on the Node before that work starts, and removed after the soak.
 ///
 /// @param nodeWrights whose work is being verified; none of them is complete until it has passed
 /// @param since when the state began
 /// @param failure the last failed check. It stays while a fix runs.
 /// @param reboot the last reboot of that work
-/// @param terms copied from the policy, so that they hold for readers that cannot list policies
+/// @param terms copied from the policy, for readers that cannot list policies
 public record Verification(
     List<String> nodeWrights,
     State state,
@@ -20,7 +20,6 @@ public record Verification(
     Reboot reboot,
     Terms terms) {
 
-  /// Copies the names.
   public Verification {
     nodeWrights = List.copyOf(new TreeSet<>(nodeWrights));
   }
@@ -33,7 +32,7 @@ public record Verification(
     PENDING("Pending"),
     /// The node is not Ready or fails a check.
     FAILING("Failing"),
-    /// It has been failing for the policy's `healthTimeout`.
+    /// The node has been failing for the policy's `healthTimeout`.
     TIMED_OUT("TimedOut");
 
     private final String word;
@@ -48,7 +47,7 @@ public record Verification(
     }
   }
 
-  /// Tells data from before a reboot apart from data after it.
+  /// Identifies a reboot, so that node status from before it can be recognized as stale.
   ///
   /// @param bootId the Node's boot ID before the reboot
   /// @param completed false while the reboot may still be abandoned
@@ -57,13 +56,12 @@ public record Verification(
     public static final Reboot NONE = new Reboot("", Instant.EPOCH, false);
   }
 
-  /// What the policy asks of a NodeWright meanwhile.
+  /// The policy's settings that NodeWrights must obey during the verification.
   ///
   /// @param keepCordon whether the node stays cordoned until it has passed
-  /// @param holdBatch whether it stays in its batch through the soak, so that a late failure is
-  ///   scored
+  /// @param holdBatch whether it stays in its batch through the soak, so that a late failure counts
+  ///   against the batch
   public record Terms(boolean keepCordon, boolean holdBatch) {
-    /// The terms of a policy.
     public static Terms of(Guardrails policy) {
       return new Terms(policy.uncordonAfterHealthy(), policy.healthTimeout().isPositive());
     }
@@ -79,7 +77,6 @@ public record Verification(
     return state == State.FAILING || state == State.TIMED_OUT;
   }
 
-  /// A copy with another reboot.
   public Verification withReboot(Reboot last) {
     return new Verification(nodeWrights, state, since, failure, last, terms);
   }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /// A recurring period in which disruptions may start. It includes its start and excludes its end.
 public record Window(Schedule schedule, Duration duration) {
-  /// The start times, as a pure function.
+  /// The start times of a window. Implementations must be pure functions.
   @FunctionalInterface
   public interface Schedule {
     /// The first start strictly after `time`; [Instant#MAX] if there is none.

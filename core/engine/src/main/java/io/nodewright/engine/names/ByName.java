@@ -17,11 +17,9 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// An unmodifiable map by name whose names and values lie in two arrays, in the order of the names:
-/// made, walked, copied and compared at the cost of an array. Maps of the same names may share
-/// theirs.
-///
-/// @param <V> never null
+/// An immutable sorted map with string keys, backed by two arrays, so that it is cheap to build,
+/// iterate and compare. Each entry has an index, which the method names call its place. Maps with
+/// the same keys can share their key array. Values are never null.
 public final class ByName<V> extends AbstractMap<String, V> implements SortedMap<String, V> {
 
   private static final ByName<?> EMPTY = new ByName<>(new String[0], new Object[0]);
@@ -34,24 +32,22 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
     this.values = values;
   }
 
-  /// The map without entries.
-  @SuppressWarnings("unchecked") // it holds no value of any type
+  @SuppressWarnings("unchecked") // an empty map has no values to cast
   public static <V> ByName<V> empty() {
     return (ByName<V>) EMPTY;
   }
 
-  /// A map of one entry.
   public static <V> ByName<V> of(String name, V value) {
     return new ByName<>(new String[] {name}, new Object[] {value});
   }
 
-  /// The entries of a map; the map itself where it is of this kind.
+  /// A copy of `map`, or `map` itself if it is already a `ByName`.
   public static <V> ByName<V> copyOf(Map<String, ? extends V> map) {
     if (map.isEmpty()) {
       return empty();
     }
     if (map instanceof ByName<?>) {
-      @SuppressWarnings("unchecked") // it cannot be modified
+      @SuppressWarnings("unchecked") // safe, because the map is immutable
       ByName<V> same = (ByName<V>) map;
       return same;
     }
@@ -61,9 +57,7 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
     return builder.build();
   }
 
-  /// Takes entries in the order of their names.
-  ///
-  /// @param <V> of the values
+  /// Builds a map from entries that are added in key order.
   public static final class Builder<V> {
     private final String[] pattern;
     private boolean follows;
@@ -71,15 +65,15 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
     private Object[] values;
     private int size;
 
-    /// @param expected about how many entries come
+    /// @param expected the initial capacity
     public Builder(int expected) {
       this.pattern = new String[0];
       this.names = new String[expected];
       this.values = new Object[expected];
     }
 
-    /// @param pattern a map that has all the names, or nearly; where it has just these, the new one
-    ///   shares them
+    /// @param pattern a map with the same keys, or nearly. If exactly its key instances are added,
+    ///   the new map shares its key array.
     public Builder(ByName<?> pattern) {
       this.pattern = pattern.names;
       this.follows = true;
@@ -87,14 +81,15 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
       this.values = new Object[pattern.names.length];
     }
 
-    /// Takes the next entry. Names come in order, each once: that is the caller's to see to.
+    /// Appends an entry. The caller must add keys in ascending order, without duplicates; this is
+    /// not checked.
     public void add(String name, V value) {
       if (size == values.length) {
         values = Arrays.copyOf(values, Math.max(8, 2 * size));
       }
       if (follows && !isNext(name)) {
         follows = false;
-        names = Arrays.copyOf(pattern, values.length); // its own stay as they are
+        names = Arrays.copyOf(pattern, values.length); // copy on write, because the array is shared
       }
       if (!follows) {
         if (size == names.length) {
@@ -105,12 +100,12 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
       values[size++] = value;
     }
 
-    @SuppressWarnings("ReferenceEquality") // another object of the same text is not worth a look
+    @SuppressWarnings("ReferenceEquality") // a false negative only costs a copy of the array
     private boolean isNext(String name) {
       return size < pattern.length && pattern[size] == name;
     }
 
-    /// The map; nothing may be added afterwards.
+    /// Returns the map. The builder must not be used afterwards.
     public ByName<V> build() {
       return size == 0 ? empty() : new ByName<>(first(names), first(values));
     }
@@ -120,23 +115,23 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
     }
   }
 
-  /// A walk from the first name on.
+  /// A cursor for looking up keys in ascending order.
   public Cursor<V> cursor() {
     return new Cursor<>(this);
   }
 
-  /// The same entries under the very names of another map, where that has equal ones: who compares
-  /// them afterwards need not read them. Else this map.
+  /// An equal map that shares the key array of `other`, which makes later comparisons faster.
+  /// Returns this map if the keys differ.
   public ByName<V> namedAs(ByName<?> other) {
     return Arrays.equals(names, other.names) ? new ByName<>(other.names, values) : this;
   }
 
-  /// Places of those names here that another map has too.
+  /// The indexes in this map of the keys that `others` also has.
   public BitSet placesOf(SortedMap<String, ?> others) {
     return found(eachPlaceOf(copyOf(others)));
   }
 
-  /// The positions of those `wanted` names that are in this map.
+  /// The indexes in this map of the keys that are in `wanted`.
   ///
   /// @param wanted in natural order
   public BitSet placesOfNames(SortedSet<String> wanted) {
@@ -153,23 +148,23 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
     return found;
   }
 
-  /// The place here of each name of another map, in their order; -1 for one that is not here.
+  /// For each key of `others`, in order, its index in this map, or -1 if it is absent.
   public int[] eachPlaceOf(ByName<?> others) {
     return Places.of(others.names, names);
   }
 
-  /// Name of that place, from 0.
+  /// The key at this index.
   public String name(int place) {
     return names[place];
   }
 
-  /// Value of that place, from 0.
-  @SuppressWarnings("unchecked") // nothing else was ever put in
+  /// The value at this index.
+  @SuppressWarnings("unchecked") // the array holds only values of type V
   public V value(int place) {
     return (V) values[place];
   }
 
-  /// Place of a name; negative when it is not there.
+  /// The index of a key; negative if it is absent.
   public int place(String name) {
     return Arrays.binarySearch(names, name);
   }
@@ -232,12 +227,12 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
   }
 
   @Override
-  @SuppressWarnings("unchecked") // nothing else was ever put in
+  @SuppressWarnings("unchecked") // the array holds only values of type V
   public List<V> values() {
     return (List<V>) Collections.unmodifiableList(Arrays.asList(values));
   }
 
-  /// Null: the natural order.
+  /// Returns null, because keys are in natural order.
   @Override
   public @Nullable Comparator<? super String> comparator() {
     return null;
@@ -283,7 +278,6 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
     return names[names.length - 1];
   }
 
-  /// As of any map.
   @Override
   public boolean equals(@Nullable Object other) {
     if (!(other instanceof ByName<?> map)) {

@@ -2,9 +2,7 @@ package io.nodewright.engine.names;
 
 import org.jspecify.annotations.Nullable;
 
-/// A walk along names that come in order.
-///
-/// @param <V> of the values
+/// Looks up ascending keys in a [ByName] with a single forward scan.
 public final class Cursor<V> {
 
   private final ByName<V> map;
@@ -14,7 +12,8 @@ public final class Cursor<V> {
     this.map = map;
   }
 
-  /// The value of that name, null when there is none. No name comes before one that was asked for.
+  /// The value for this key, or null if it is absent. The key must not be lower than that of the
+  /// previous call.
   public @Nullable V at(String name) {
     while (next < map.size()) {
       String here = map.name(next);

@@ -10,7 +10,6 @@ public final class Fingerprint {
 
   private long hash = OFFSET;
 
-  /// Starts with the empty sequence.
   public Fingerprint() {}
 
   /// Appends a string and a newline.

@@ -1,15 +1,15 @@
 package io.nodewright.engine.names;
 
-/// Finds names among others; both are in order.
+/// Finds the elements of one sorted array in another, in linear time.
 final class Places {
 
   private Places() {}
 
-  /// The place of each name; -1 for one that is not there.
+  /// The index in `among` of each name, or -1 if it is absent.
   static int[] of(String[] names, String[] among) {
     int[] places = new int[names.length];
     int next = 0;
-    boolean shared = true; // as long as they are the same objects, nobody has to read them
+    boolean shared = true; // compare by identity while the arrays share their instances
     for (int i = 0; i < names.length; i++) {
       int place = shared ? ofObject(names[i], among, next) : -1;
       if (place < 0) {
@@ -25,7 +25,7 @@ final class Places {
     return places;
   }
 
-  @SuppressWarnings("ReferenceEquality") // who gets -1 reads the names
+  @SuppressWarnings("ReferenceEquality") // after a miss, the caller compares the strings
   private static int ofObject(String name, String[] among, int from) {
     for (int place = from; place < among.length; place++) {
       if (among[place] == name) {

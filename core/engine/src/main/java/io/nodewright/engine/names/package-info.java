@@ -1,5 +1,5 @@
-/// Things by name, as decisions about thousands of nodes need them: walked in order far more often
-/// than looked up.
+/// Array-backed maps by name, for decisions about thousands of nodes, which iterate in order far
+/// more often than they look up a key. Also has a stable string hash.
 @NullMarked
 package io.nodewright.engine.names;
 

@@ -5,38 +5,34 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Whether earlier NodeWrights let this one work on a node. A node is known by its place among all
-/// nodes, in the order of their names.
+/// Determines on which nodes a NodeWright must wait for NodeWrights that run before it. The gate is
+/// "closed" on those nodes. Nodes are identified by their index among all nodes, in name order.
 public final class OrderGate {
 
-  /// Nobody goes before.
+  /// The value for a NodeWright that waits for no other.
   public static final OrderGate OPEN = new OrderGate(List.of());
 
   private final List<Closer> closers = new ArrayList<>();
 
-  /// A gate behind these NodeWrights.
+  /// Evaluates the earlier NodeWrights.
   ///
-  /// @param earlier all NodeWrights before the subject in the total order
+  /// @param earlier all NodeWrights that come before this one by priority and name
   public OrderGate(List<Earlier> earlier) {
     for (Earlier other : earlier) {
-      if (!other.disabled() || other.paused()) { // one that is merely disabled holds nobody back
+      if (!other.disabled() || other.paused()) { // disabled ones block only if paused
         add(other);
       }
     }
   }
 
-  /// An earlier NodeWright, as far as the gate looks at it.
+  /// The state of an earlier NodeWright.
   ///
-  /// @param name its name
-  /// @param smallerPriority whether its priority number is smaller, not only its name
-  /// @param sequencing how it holds back
-  /// @param paused whether it is paused
-  /// @param disabled whether it is disabled
-  /// @param inScope nodes that it selects
-  /// @param incomplete those of them on which it is not complete
-  /// @param firstIncomplete name of the first of these; empty when there is none
-  /// @param notSeen a node that its status tells of and that is not seen, so that nobody knows
-  ///   whether it is complete there; empty when all are seen
+  /// @param smallerPriority whether it comes first by priority, rather than only by name
+  /// @param inScope the nodes that it selects
+  /// @param incomplete the selected nodes on which it is not complete
+  /// @param firstIncomplete the name of the first of these; empty if there is none
+  /// @param notSeen a node in its status that is missing from the cache, and so may be incomplete;
+  ///   empty if there is none
   public record Earlier(
       String name,
       boolean smallerPriority,
@@ -53,15 +49,15 @@ public final class OrderGate {
     }
   }
 
-  /// Why the gate is closed.
+  /// The wait for an earlier NodeWright.
   ///
-  /// @param by the first NodeWright that closes it
-  /// @param why for people
+  /// @param by that NodeWright's name
+  /// @param why the message to report
   public record Closed(String by, String why) {}
 
-  /// One cause that closes the gate.
+  /// One reason to wait, and the nodes that it applies to.
   ///
-  /// @param everywhere whether it does on every node; else on those of `where`
+  /// @param everywhere whether it applies to all nodes, rather than only to those in `where`
   private record Closer(boolean everywhere, BitSet where, Closed closed) {}
 
   private void add(Earlier other) {
@@ -81,9 +77,9 @@ public final class OrderGate {
     }
   }
 
-  /// The first NodeWright that closes the gate on that node; empty when it is open.
+  /// The first NodeWright that must be waited for on this node; empty if there is none.
   ///
-  /// @param node its place among all nodes
+  /// @param node its index among all nodes
   public Optional<Closed> closedOn(int node) {
     for (Closer closer : closers) {
       if (closer.everywhere() || closer.where().get(node)) {
@@ -93,8 +89,8 @@ public final class OrderGate {
     return Optional.empty();
   }
 
-  /// The barrier that holds the whole NodeWright: an unfinished `sequencing: all` of a smaller
-  /// priority number; empty when there is none.
+  /// The wait that applies to all nodes: an incomplete NodeWright with `sequencing: all` and a
+  /// lower priority number. Empty if there is none.
   public Optional<Closed> barrier() {
     for (Closer closer : closers) {
       if (closer.everywhere()) {

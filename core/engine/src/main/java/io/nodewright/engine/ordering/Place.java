@@ -2,10 +2,9 @@ package io.nodewright.engine.ordering;
 
 import java.util.Comparator;
 
-/// A NodeWright's place in the total order: ascending priority, then ascending name in byte order.
+/// The sort key that determines in which order NodeWrights run: ascending priority, then name.
 ///
 /// @param priority 1 or more; lower runs first
-/// @param name the NodeWright's name
 public record Place(int priority, String name) implements Comparable<Place> {
 
   private static final Comparator<Place> ORDER =

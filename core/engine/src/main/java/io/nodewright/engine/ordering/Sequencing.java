@@ -1,8 +1,8 @@
 package io.nodewright.engine.ordering;
 
-/// How a NodeWright holds back later ones.
+/// `spec.sequencing`: how later NodeWrights wait for this one.
 public enum Sequencing {
-  /// Each node moves on by itself.
+  /// Each node continues with the next NodeWright as soon as it is complete.
   NODE,
   /// No node starts a later priority until every node in scope is complete.
   ALL

@@ -1,4 +1,5 @@
-/// Whose turn it is: priority and sequencing between NodeWrights, pause and disable.
+/// The order in which NodeWrights run: priority, sequencing, and the effect of pausing or disabling
+/// an earlier one.
 @NullMarked
 package io.nodewright.engine.ordering;
 

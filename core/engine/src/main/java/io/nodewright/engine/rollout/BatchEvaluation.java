@@ -4,21 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// The score of a batch that is over, and what follows from it for the next.
+/// Scores a finished batch against the compartment's thresholds.
 ///
-/// @param state of the compartment after it
-/// @param news what is to be told
+/// @param state the compartment's state after the batch
+/// @param news the events to emit
 record BatchEvaluation(BatchState state, List<BatchNews> news) {
 
-  /// How the members of a batch and the nodes of its compartment ended.
+  /// The outcomes of the nodes in a batch and in its compartment.
   ///
-  /// @param members of the batch
-  /// @param complete members that are complete
-  /// @param failed members that failed
-  /// @param blocked members that are blocked
-  /// @param population nodes of the compartment
-  /// @param failedOfAll nodes of the compartment that failed
-  /// @param progress processed nodes of the compartment, in percent
+  /// @param members the size of the batch, of which `complete`, `failed` and `blocked` are parts
+  /// @param population the size of the compartment
+  /// @param failedOfAll the failed nodes of the whole compartment
+  /// @param progress the percentage of the compartment's nodes that are complete or failed
   record Counts(
       int members,
       int complete,
@@ -28,14 +25,14 @@ record BatchEvaluation(BatchState state, List<BatchNews> news) {
       int failedOfAll,
       int progress) {
 
-    /// Whether the batch is over: every member has an outcome, and one of them is complete or
+    /// Whether the batch has finished: every member has an outcome, and at least one is complete or
     /// failed.
     boolean over() {
       return complete + failed > 0 && complete + failed + blocked == members;
     }
   }
 
-  /// Scores a batch, once it is over; until then nothing changes.
+  /// Scores the batch if it has finished. Otherwise the state is unchanged.
   static BatchEvaluation of(CompartmentSpec spec, BatchState state, Counts counts) {
     if (!counts.over() || !spec.hasBatches()) {
       return new BatchEvaluation(state, List.of());
@@ -76,8 +73,8 @@ record BatchEvaluation(BatchState state, List<BatchNews> news) {
         news);
   }
 
-  /// Members that run when batches are reset are the first batch, however many they are; what grows
-  /// from it is never larger than from a first batch.
+  /// The size that the next batch grows from. After a reset, all running nodes form the first
+  /// batch, so its size is capped at `initialBatch`.
   private static int size(Strategy strategy, BatchState state, int members) {
     if (state.lastBatchSize() > 0) {
       return members;

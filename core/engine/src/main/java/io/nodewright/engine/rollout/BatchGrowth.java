@@ -1,17 +1,15 @@
 package io.nodewright.engine.rollout;
 
-/// The size of a compartment's next batch.
+/// Computes the size of a compartment's next batch.
 public final class BatchGrowth {
 
   private BatchGrowth() {}
 
-  /// The size by the rule; the caller limits it to the candidates.
+  /// The size according to the strategy. The caller limits it to the nodes that are waiting.
   ///
-  /// @param strategy of the compartment
-  /// @param ceiling of its budget for the present population
-  /// @param state what it remembers
-  /// @param progressPercent processed nodes in percent of the population
-  /// @param population nodes of the compartment
+  /// @param ceiling the budget as a number of nodes
+  /// @param progressPercent the percentage of the compartment's nodes that are complete or failed
+  /// @param population the number of nodes in the compartment
   /// @return 1 or more
   public static int nextSize(
       Strategy strategy, int ceiling, BatchState state, int progressPercent, int population) {

@@ -2,21 +2,20 @@ package io.nodewright.engine.rollout;
 
 import java.util.List;
 
-/// What happened to a compartment's batches in a pass, to be told once.
+/// A change in a compartment's batches, which is reported once as a Kubernetes event.
 public sealed interface BatchNews {
 
   /// A batch was admitted.
   record Started(String compartment, int batch, List<String> nodes) implements BatchNews {
-    /// Copies the nodes.
     public Started {
       nodes = List.copyOf(nodes);
     }
   }
 
-  /// A batch was scored.
+  /// A batch has finished and was scored.
   ///
-  /// @param score percent
-  /// @param threshold pass mark in percent
+  /// @param score complete nodes as a percentage of the complete and failed ones
+  /// @param threshold the `batchThreshold`, in percent
   record Evaluated(
       String compartment,
       int batch,
@@ -26,20 +25,19 @@ public sealed interface BatchNews {
       int score,
       int threshold)
       implements BatchNews {
-    /// Whether it reached its pass mark.
     public boolean passed() {
       return score >= threshold;
     }
   }
 
-  /// A compartment stopped.
+  /// A compartment has reached its `failureThreshold` and stopped.
   ///
-  /// @param failedBatches in a row
-  /// @param failedNodes erroring nodes of the compartment
-  /// @param population its nodes
+  /// @param failedBatches consecutive failed batches
+  /// @param failedNodes the compartment's erroring nodes
+  /// @param population the number of nodes in the compartment
   record Stopped(String compartment, int failedBatches, int failedNodes, int population)
       implements BatchNews {}
 
-  /// A compartment that had batches is gone.
+  /// A compartment that had batch state was removed from the policy.
   record Removed(String compartment) implements BatchNews {}
 }

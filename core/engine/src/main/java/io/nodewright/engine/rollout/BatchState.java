@@ -4,16 +4,15 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What a compartment remembers of its batches; survives restarts in the status.
+/// A compartment's batch state, which is stored in the status.
 ///
-/// @param currentBatch number of the batch that runs or comes next, from 1; 0 in [#NONE]
-/// @param consecutiveFailures failed batches in a row
-/// @param completedNodes complete outcomes of all evaluated batches
-/// @param failedNodes failed outcomes of all evaluated batches
-/// @param lastBatchSize nodes of the last evaluated batch; 0 when none was evaluated
-/// @param lastBatchFailed whether that batch missed its pass mark
+/// @param currentBatch the number of the running or next batch, from 1; 0 in [#NONE]
+/// @param consecutiveFailures consecutive failed batches
+/// @param completedNodes the total over all evaluated batches
+/// @param failedNodes the total over all evaluated batches
+/// @param lastBatchSize the size of the last evaluated batch; 0 if there is none
+/// @param lastBatchFailed whether that batch missed its `batchThreshold`
 /// @param shouldStop whether the compartment is stopped
-/// @param currentBatchNodes current members
 public record BatchState(
     int currentBatch,
     int consecutiveFailures,
@@ -24,15 +23,14 @@ public record BatchState(
     boolean shouldStop,
     SortedSet<String> currentBatchNodes) {
 
-  /// Of a compartment without a strategy: nothing is remembered.
+  /// The state of a compartment without a strategy, which tracks no batches.
   public static final BatchState NONE =
       new BatchState(0, 0, 0, 0, 0, false, false, Collections.emptySortedSet());
 
-  /// Before the first batch, and after a reset.
+  /// The state before the first batch, and after a reset.
   public static final BatchState FIRST =
       new BatchState(1, 0, 0, 0, 0, false, false, Collections.emptySortedSet());
 
-  /// Copies the members.
   public BatchState {
     currentBatchNodes =
         currentBatchNodes.isEmpty()
@@ -40,7 +38,7 @@ public record BatchState(
             : Collections.unmodifiableSortedSet(new TreeSet<>(currentBatchNodes));
   }
 
-  /// This state with other current members.
+  /// A copy with other [#currentBatchNodes].
   public BatchState withMembers(SortedSet<String> members) {
     return new BatchState(
         currentBatch,

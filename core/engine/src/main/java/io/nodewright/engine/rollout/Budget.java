@@ -1,9 +1,9 @@
 package io.nodewright.engine.rollout;
 
-/// How many nodes of a population may be worked on at once.
+/// How many nodes of a group may be worked on at once.
 public sealed interface Budget {
 
-  /// No limit: all at once.
+  /// No limit.
   record Unset() implements Budget {}
 
   /// An absolute number.
@@ -15,7 +15,7 @@ public sealed interface Budget {
     }
   }
 
-  /// A share.
+  /// A percentage of the nodes.
   ///
   /// @param percent 0 to 100
   record Percent(int percent) implements Budget {
@@ -24,8 +24,8 @@ public sealed interface Budget {
     }
   }
 
-  /// The ceiling for that population, as status reports it: a count as given, a percentage rounded
-  /// down but at least 1, and 0 when nothing matches a percentage.
+  /// The budget as a number of nodes, for a group of `population` nodes. A percentage is rounded
+  /// down but is at least 1, unless the group is empty.
   default int ceiling(int population) {
     return switch (this) {
       case Unset _ -> population;

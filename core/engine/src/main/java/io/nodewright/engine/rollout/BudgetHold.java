@@ -2,13 +2,12 @@ package io.nodewright.engine.rollout;
 
 import java.util.List;
 
-/// Why a compartment with waiting nodes works on none of them.
+/// An exhausted budget that keeps a compartment from starting any of its waiting nodes.
 ///
 /// @param size how many nodes it may disrupt at once
 /// @param failed failed nodes that hold a slot
 /// @param blocked other nodes that hold a slot and cannot proceed
 public record BudgetHold(int size, List<String> failed, List<String> blocked) {
-  /// Copies the names.
   public BudgetHold {
     failed = List.copyOf(failed);
     blocked = List.copyOf(blocked);

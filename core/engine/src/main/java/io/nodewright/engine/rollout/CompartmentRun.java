@@ -10,8 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// One compartment's part of a pass: resumes its members, scores a finished batch and admits the
-/// next. Nodes are identified by their index in the scope.
+/// One compartment's part of a reconcile: resumes its members, scores a finished batch and admits
+/// the next. Nodes are identified by their index in the scope.
 final class CompartmentRun {
   private final CompartmentSpec spec;
   private final ByName<RolloutNode> scope;
@@ -27,7 +27,7 @@ final class CompartmentRun {
 
   /// @param state the batch state to store
   /// @param running members that may run stages
-  /// @param picked nodes admitted in this pass
+  /// @param picked nodes admitted in this reconcile
   /// @param hold why nothing proceeds, if the budget is the cause
   record Result(
       BatchState state,
@@ -88,7 +88,8 @@ final class CompartmentRun {
         .filter(node -> members.contains(node) || outcome(node) == RolloutNode.Outcome.COMPLETE)
         .forEach(kept::set);
     if (kept.isEmpty() && !stored.shouldStop()) {
-      // A canary that was reset keeps its cordon, and its next result must be scored.
+      // Put cordoned nodes back into the batch: a canary that was reset keeps its cordon, and its
+      // next result must be scored.
       members.adopted().stream()
           .mapToInt(scope::place)
           .filter(node -> population.get(node) && scope.value(node).runs())
@@ -99,7 +100,8 @@ final class CompartmentRun {
   }
 
   private void resume(BitSet current, int size) {
-    // A batch that was admitted under a larger size finishes, but cordons only within the new one.
+    // If the batch size has shrunk, the running batch still finishes, but new cordons must fit the
+    // new size.
     int places = Math.max(size, members.countIn(current));
     List<Integer> eligible =
         population.stream()

@@ -2,17 +2,15 @@ package io.nodewright.engine.rollout;
 
 /// A group of nodes with its own batches.
 ///
-/// @param name unique in its policy; [#DEFAULT] for the rest
-/// @param selector which nodes; not looked at for the default compartment
-/// @param budget its ceiling
-/// @param strategy how its batches grow
+/// @param name unique within its DeploymentPolicy; [#DEFAULT] for the remaining nodes
+/// @param selector ignored for the default compartment
 public record CompartmentSpec(
     String name, LabelSelector selector, Budget budget, Strategy strategy) {
 
-  /// Name of the compartment of nodes that no other one matches.
+  /// The name of the compartment for nodes that no other one selects.
   public static final String DEFAULT = "__default__";
 
-  /// Whether its nodes go in batches, which are remembered.
+  /// Whether the compartment has a strategy, and so keeps a [BatchState].
   public boolean hasBatches() {
     return !(strategy instanceof Strategy.None);
   }

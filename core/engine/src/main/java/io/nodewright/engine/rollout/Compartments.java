@@ -11,17 +11,16 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Which compartment each node is in.
+/// A NodeWright's compartments, and the assignment of nodes to them.
 public final class Compartments {
 
   private final SortedMap<String, CompartmentSpec> byName = new TreeMap<>();
   private final List<CompartmentSpec> named;
   private final boolean allAtOnce;
 
-  /// The compartments of a policy.
+  /// The compartments of a DeploymentPolicy.
   ///
-  /// @param defaults the one for the rest
-  /// @param named the others
+  /// @param defaults the compartment for nodes that none of `named` selects
   public Compartments(CompartmentSpec defaults, List<CompartmentSpec> named) {
     this(defaults, named, false);
   }
@@ -33,7 +32,8 @@ public final class Compartments {
     named.forEach(c -> byName.put(c.name(), c));
   }
 
-  /// The only compartment of a NodeWright without a policy: fixed batches as large as the ceiling.
+  /// The single compartment of a NodeWright without a DeploymentPolicy, with fixed batches as large
+  /// as the budget.
   public static Compartments flat(Budget budget, int population) {
     int size = Math.max(1, budget.ceiling(population));
     return new Compartments(
@@ -46,30 +46,32 @@ public final class Compartments {
         size >= population);
   }
 
-  /// Whether nothing limits how many nodes run, so that a node that comes later waits for nobody:
-  /// neither a policy nor a budget that is smaller than the fleet.
+  /// Whether all nodes may run at once, so that a new node need not wait for the running batch.
+  /// True if there is no policy and the budget covers every node.
   public boolean allAtOnce() {
     return allAtOnce;
   }
 
-  /// All compartments by name, `__default__` among them.
+  /// All compartments by name, including `__default__`.
   public SortedMap<String, CompartmentSpec> byName() {
     return Collections.unmodifiableSortedMap(byName);
   }
 
-  /// Assigns each node; a current member stays where its batch runs.
+  /// Assigns each node to a compartment. A member of a running batch stays in that batch's
+  /// compartment.
   ///
-  /// @param labels by node, in scope
-  /// @param stays compartment by current member
-  /// @return compartment name by node
+  /// @param labels the labels of each node in scope, by node name
+  /// @param stays the compartment of each current batch member
+  /// @return the compartment of each node
   public ByName<String> assign(
       SortedMap<String, ? extends Map<String, String>> labels, SortedMap<String, String> stays) {
     return assign(ByName.copyOf(labels), Selection.among(labels.values()), stays);
   }
 
-  /// The same by a selection.
+  /// Like [#assign(SortedMap, SortedMap)], but matches selectors with `selection` instead of
+  /// reading labels.
   ///
-  /// @param scope nodes in scope by name
+  /// @param scope the nodes in scope, by name
   public ByName<String> assign(
       ByName<?> scope, Selection selection, SortedMap<String, String> stays) {
     List<Matching> ranked = new ArrayList<>();
@@ -100,7 +102,7 @@ public final class Compartments {
     return CompartmentSpec.DEFAULT;
   }
 
-  /// Which nodes a compartment selects, by their place.
+  /// The indexes of the nodes that a compartment selects.
   private record Matching(CompartmentSpec spec, BitSet nodes) {}
 
   private static int risk(Strategy strategy) {

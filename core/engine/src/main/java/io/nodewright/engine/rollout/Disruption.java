@@ -11,9 +11,9 @@ public record Disruption(Cordon cordon, boolean job) {
   /// The state of the NodeWright's cordon.
   public enum Cordon {
     NONE,
-    /// The node's next stage needs one.
+    /// The node's next stage needs a cordon.
     WANTED,
-    /// As [#WANTED], and a write that may place it is in flight.
+    /// Like [#WANTED], and a write that may cordon the node is in flight.
     PENDING,
     HELD
   }

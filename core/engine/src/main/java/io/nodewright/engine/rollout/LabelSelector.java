@@ -7,28 +7,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// A Kubernetes label selector. An empty one matches everything.
-///
-/// @param matchLabels labels that must be equal
-/// @param expressions requirements that must all hold
 public record LabelSelector(SortedMap<String, String> matchLabels, List<Requirement> expressions) {
 
-  /// Matches everything.
   public static final LabelSelector EVERYTHING =
       new LabelSelector(Collections.emptySortedMap(), List.of());
 
-  /// Copies the collections.
   public LabelSelector {
     matchLabels = Collections.unmodifiableSortedMap(new TreeMap<>(matchLabels));
     expressions = List.copyOf(expressions);
   }
 
-  /// One expression of a selector.
+  /// One entry of `matchExpressions`.
   ///
-  /// @param key the label
-  /// @param operator how it is compared
-  /// @param values for IN and NOT_IN, else empty
+  /// @param values empty unless the operator is `IN` or `NOT_IN`
   public record Requirement(String key, Operator operator, List<String> values) {
-    /// Copies the values.
     public Requirement {
       values = List.copyOf(values);
     }
@@ -44,7 +36,6 @@ public record LabelSelector(SortedMap<String, String> matchLabels, List<Requirem
     }
   }
 
-  /// The operators.
   public enum Operator {
     IN,
     NOT_IN,
@@ -52,12 +43,11 @@ public record LabelSelector(SortedMap<String, String> matchLabels, List<Requirem
     DOES_NOT_EXIST
   }
 
-  /// Whether it selects nothing in particular, and so everything.
+  /// Whether the selector has no requirements.
   public boolean empty() {
     return matchLabels.isEmpty() && expressions.isEmpty();
   }
 
-  /// Whether an object with these labels is selected.
   public boolean matches(Map<String, String> labels) {
     for (Map.Entry<String, String> wanted : matchLabels.entrySet()) {
       if (!wanted.getValue().equals(labels.get(wanted.getKey()))) {

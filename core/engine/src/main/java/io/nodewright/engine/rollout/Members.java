@@ -13,12 +13,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a rollout while a pass changes them: since when each is one, and under which
-/// order number. What stays of it is a [Membership]. A node is known by its place among the names
-/// in scope.
+/// The mutable form of [Membership] during a reconcile: the nodes admitted to the rollout, with
+/// their admission times and order numbers. Nodes are identified by their index in the scope.
 final class Members {
 
-  /// A member's admission time, order number and JSON punctuation.
+  /// The size of a member's admission time, order number and JSON punctuation.
   private static final int ENTRY_BYTES = 32;
 
   private final ByName<RolloutNode> scope;
@@ -33,8 +32,6 @@ final class Members {
   private long bytes;
   private final SortedSet<String> adopted = new TreeSet<>();
 
-  /// @param stored what earlier passes left
-  /// @param scope nodes in scope
   Members(Membership stored, ByName<RolloutNode> scope, long maxBytes, Instant now) {
     this.maxBytes = maxBytes;
     this.scope = scope;
@@ -51,13 +48,14 @@ final class Members {
             .sum();
   }
 
-  /// Entries of nodes that are complete, deleted or out of scope go; each adds one to the offset.
+  /// Removes the members that are complete, deleted or deselected. Each adds one to the order
+  /// offset.
   void drop() {
     ByName.Builder<Instant> kept = new ByName.Builder<>(pickedAt.size());
     int[] found = scope.eachPlaceOf(pickedAt);
     for (int i = 0; i < found.length; i++) {
       if (found[i] >= 0 && scope.value(found[i]).outcome() != Outcome.COMPLETE) {
-        kept.add(scope.name(found[i]), pickedAt.value(i)); // equal names in one object: see ByName
+        kept.add(scope.name(found[i]), pickedAt.value(i)); // ByName is faster with shared keys
         places.set(found[i]);
         pickedByNode[found[i]] = pickedAt.value(i);
         bytes += memberBytes(pickedAt.name(i));
@@ -67,7 +65,8 @@ final class Members {
     }
     pickedAt = kept.build();
     order = onlyMembers(order);
-    // Refilling a full status one node at a time would take a megabyte write for each.
+    // Wait until a tenth is free. Refilling a full status one node at a time would take a megabyte
+    // write for each.
     nearlyFull = bytes > maxBytes * 9 / 10;
   }
 
@@ -82,8 +81,8 @@ final class Members {
     return kept.build();
   }
 
-  /// Makes members of the nodes that have a Job, a pending check or our cordon: they hold a slot
-  /// already.
+  /// Adds the nodes that have a Job, a pending health check or our cordon, because they already
+  /// hold a slot.
   void adoptWorking() {
     for (int node = 0; node < scope.size(); node++) {
       if ((scope.value(node).work() == RolloutNode.Work.JOB
@@ -96,7 +95,8 @@ final class Members {
     enter(adopted);
   }
 
-  /// Enters nodes at one time, later than all before, and in one order.
+  /// Adds nodes with consecutive order numbers, and one admission time that is later than all
+  /// existing ones.
   void enter(SortedSet<String> nodes) {
     if (nodes.isEmpty()) {
       return;
@@ -133,7 +133,7 @@ final class Members {
     return name.length() + "'',".length();
   }
 
-  /// Nodes that [#adoptWorking] made members.
+  /// The nodes that [#adoptWorking] added.
   SortedSet<String> adopted() {
     return adopted;
   }
@@ -142,21 +142,20 @@ final class Members {
     return places.get(node);
   }
 
-  /// How many of these nodes are members.
   int countIn(BitSet nodes) {
     BitSet both = (BitSet) nodes.clone();
     both.and(places);
     return both.cardinality();
   }
 
-  /// When a member was picked.
+  /// When the node was admitted; [Instant#MAX] if it is not a member.
   Instant pickedAt(int node) {
     return Objects.requireNonNullElse(pickedByNode[node], Instant.MAX);
   }
 
-  /// What is remembered of them.
+  /// The membership to store.
   ///
-  /// @param batches by compartment
+  /// @param batches the batch state by compartment
   Membership with(SortedMap<String, BatchState> batches) {
     return new Membership(pickedAt, offset, order, batches);
   }

@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a NodeWright remembers of its rollout; survives restarts in the status.
+/// The nodes admitted to a NodeWright's rollout, called its members, and the state of its batches.
+/// It is stored in the status.
 ///
-/// @param pickedAt members and when they were picked (`nodePriority`)
-/// @param orderOffset entries that have left since ordering last restarted (`nodeOrderOffset`)
-/// @param order pinned order number of each member (`nodeOrder`)
+/// @param pickedAt when each member was admitted (`nodePriority`)
+/// @param orderOffset how many members have left since the order last restarted (`nodeOrderOffset`)
+/// @param order each member's order number (`nodeOrder`)
 /// @param batches by compartment
 public record Membership(
     SortedMap<String, Instant> pickedAt,
@@ -21,15 +22,14 @@ public record Membership(
     SortedMap<String, Integer> order,
     SortedMap<String, BatchState> batches) {
 
-  /// Copies the collections.
   public Membership {
     pickedAt = ByName.copyOf(pickedAt);
     order = ByName.copyOf(order);
     batches = Collections.unmodifiableSortedMap(new TreeMap<>(batches));
   }
 
-  /// The node's value of `SKYHOOK_NODE_ORDER`: the pinned one, else the offset plus its index by
-  /// (time, name); 0 for a node that is no member.
+  /// The node's order number: the stored one, or else the offset plus its rank by admission time
+  /// and name. 0 if the node is not a member.
   public int orderOf(String node) {
     Integer pinned = order.get(node);
     if (pinned != null) {
@@ -49,7 +49,7 @@ public record Membership(
     return orderOffset + before;
   }
 
-  /// This membership with all batch states as before the first batch; members stay members.
+  /// A copy in which each compartment starts again at its first batch. Members stay members.
   public Membership withBatchesReset() {
     SortedMap<String, BatchState> reset = new TreeMap<>();
     batches.forEach(
@@ -57,11 +57,10 @@ public record Membership(
     return new Membership(pickedAt, orderOffset, order, reset);
   }
 
-  /// This membership with ordering restarted at 0: present members are pinned again by (time,
-  /// name).
+  /// A copy with the members renumbered from 0, by admission time and name.
   public Membership withOrderRestarted() {
     List<Map.Entry<String, Instant>> members = new ArrayList<>(pickedAt.entrySet());
-    members.sort(Map.Entry.comparingByValue()); // equal times stay in the order of names
+    members.sort(Map.Entry.comparingByValue()); // the sort is stable, so ties stay in name order
     SortedMap<String, Integer> pinned = new TreeMap<>();
     for (Map.Entry<String, Instant> member : members) {
       pinned.put(member.getKey(), pinned.size());

@@ -1,11 +1,11 @@
 package io.nodewright.engine.rollout;
 
-/// What a NodeWright says about the reset of batch state on completion.
+/// A NodeWright's override of the DeploymentPolicy's `resetBatchStateOnCompletion`.
 public enum ResetOnCompletion {
-  /// It says nothing: the policy's setting holds, else reset.
+  /// Not set: the policy's setting applies, or `true` if there is no policy.
   BY_POLICY,
-  /// It asks for the reset.
+  /// Reset the batch state.
   YES,
-  /// It asks for none.
+  /// Keep the batch state.
   NO
 }

@@ -11,9 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/// The batch engine: drop, resume, evaluate, admit. Slots and progress are derived from the nodes
-/// in each pass; only membership, order and batch state are remembered. A node is known by its
-/// place among the names in scope, and a group of nodes is a set of places.
+/// The batch algorithm. It drops finished members, resumes the others, evaluates a finished batch
+/// and admits the next. Slots and progress are derived from the nodes in each reconcile; only
+/// membership, order and batch state are stored. Nodes are identified by their index in the scope,
+/// and groups of nodes are bit sets.
 public final class Rollout {
 
   private final Compartments compartments;
@@ -49,14 +50,12 @@ public final class Rollout {
     this.members = new Members(memory, scope, maxMemberBytes, now);
   }
 
-  /// Runs the engine once.
+  /// Runs the algorithm once.
   ///
-  /// @param memory what is stored
-  /// @param compartments of the policy, or the flat one
-  /// @param scope nodes in scope by name
-  /// @param ignoreStops whether stopped compartments go on: only while the NodeWright is being
-  ///   deleted
-  /// @param now of the pass
+  /// @param memory the stored membership
+  /// @param scope the nodes in scope, by name
+  /// @param ignoreStops whether stopped compartments continue, as they do while the NodeWright is
+  ///   being deleted
   public static RolloutStep step(
       Membership memory,
       Compartments compartments,
@@ -73,9 +72,8 @@ public final class Rollout {
         now);
   }
 
-  /// The same where it is known which nodes each selector matches: labels are not looked at.
-  ///
-  /// @param selection of the nodes in scope
+  /// Runs the algorithm once, matching selectors with `selection` instead of reading the nodes'
+  /// labels.
   public static RolloutStep step(
       Membership memory,
       Compartments compartments,
@@ -87,7 +85,7 @@ public final class Rollout {
         memory, compartments, scope, selection, List.of(), Long.MAX_VALUE, ignoreStops, now);
   }
 
-  /// The same, with nodes outside the scope that still count against the budget.
+  /// Runs the algorithm once, with nodes outside the scope that still count against the budget.
   ///
   /// @param departed nodes that left the selector while disrupted. Their labels no longer identify
   ///   their compartment, so they take a slot in each.
@@ -113,9 +111,10 @@ public final class Rollout {
         now);
   }
 
-  /// As above, where the caller decides whether a compartment may admit further nodes.
+  /// Runs the algorithm once, letting the caller decide whether a compartment may admit further
+  /// nodes.
   ///
-  /// @param admits given a compartment's name and its state after the last batch was evaluated
+  /// @param admits tests a compartment's name and its state after the last batch was evaluated
   public static RolloutStep step(
       Membership memory,
       Compartments compartments,
@@ -157,7 +156,7 @@ public final class Rollout {
   }
 
   private void runCompartment(CompartmentSpec spec, BitSet population, Membership memory) {
-    // Where there are no batches, those of a policy before are of no meaning.
+    // A compartment without a strategy ignores any batch state left by an earlier policy.
     BatchState stored =
         spec.hasBatches()
             ? memory.batches().getOrDefault(spec.name(), BatchState.FIRST)
@@ -177,9 +176,9 @@ public final class Rollout {
     }
   }
 
-  /// Where current members are. A compartment that remembers no batches keeps nobody: its batch of
-  /// before, under another policy, is forgotten by this pass, and the next one would find its
-  /// members elsewhere, beside those that were picked there meanwhile.
+  /// The compartment of each member of a running batch. A compartment without a strategy keeps no
+  /// members: this reconcile drops its old batch state, so the next one would move them to other
+  /// compartments, on top of the nodes admitted there meanwhile.
   private SortedMap<String, String> currentHomes(Membership memory) {
     SortedMap<String, String> homes = new TreeMap<>();
     if (compartments.byName().size() == 1) {

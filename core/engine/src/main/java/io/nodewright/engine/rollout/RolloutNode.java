@@ -2,13 +2,11 @@ package io.nodewright.engine.rollout;
 
 import java.util.SortedMap;
 
-/// A node in scope, as far as batches look at it.
+/// A node in scope, as the batch algorithm sees it.
 ///
-/// @param labels of the node
-/// @param outcome how it ended, if it did
-/// @param eligible whether it may run stages but for membership
-/// @param work what of the NodeWright works on it
-/// @param disruption what counts against the budget
+/// @param eligible whether it may run stages once it is admitted
+/// @param work what the NodeWright is running on it
+/// @param disruption how it counts against the budget
 public record RolloutNode(
     SortedMap<String, String> labels,
     Outcome outcome,
@@ -22,7 +20,7 @@ public record RolloutNode(
     this(labels, outcome, eligible, work, new Disruption(Disruption.Cordon.NONE, work == Work.JOB));
   }
 
-  /// How a node ended its part of a batch.
+  /// A node's result in its batch; `NONE` while it has none.
   public enum Outcome {
     NONE,
     COMPLETE,
@@ -30,17 +28,18 @@ public record RolloutNode(
     BLOCKED
   }
 
-  /// What works on a node.
+  /// What the NodeWright is running on a node.
   public enum Work {
     NONE,
     /// An unfinished Job.
     JOB,
-    /// Only a Pod whose Job was taken away, or that is gone as well and is still seen: nobody can
-    /// tell. It makes no member, and nobody else begins beside it.
+    /// Only a pod whose Job was deleted. The pod may still be running, or may be a stale cache
+    /// entry. It does not make the node a batch member, but no new batch starts while it exists.
     STRAY_POD
   }
 
-  /// Whether others have to wait for it, though it is no member.
+  /// Whether the node has a stray pod, which keeps the batch open although the node is not a
+  /// member.
   boolean strays() {
     return eligible && work == Work.STRAY_POD;
   }
@@ -54,7 +53,7 @@ public record RolloutNode(
     };
   }
 
-  /// Whether it is a running member once it is a member.
+  /// Whether the node has work that it may run once it is admitted.
   boolean runs() {
     return eligible && outcome == Outcome.NONE;
   }

@@ -7,15 +7,13 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// One pass of the batch engine.
+/// The result of one run of the batch algorithm.
 ///
-/// @param membership what is to be remembered
-/// @param running members that may run stages; only those whose membership is stored already may
-///   start any
-/// @param admitted members picked in this pass
-/// @param compartmentOf compartment of each node in scope
-/// @param events what is to be told
-/// @param holds compartments that their budget keeps from making progress
+/// @param membership the membership to store
+/// @param running members that may run stages, once their membership is stored
+/// @param admitted nodes that became members in this step
+/// @param compartmentOf the compartment of each node in scope
+/// @param holds the compartments whose budget is exhausted
 public record RolloutStep(
     Membership membership,
     SortedSet<String> running,
@@ -34,7 +32,7 @@ public record RolloutStep(
     this(membership, running, admitted, compartmentOf, events, Collections.emptySortedMap());
   }
 
-  /// A pass that leaves all as it was: nobody runs, nobody is picked, no batch is judged.
+  /// A step that changes nothing: no node runs or is admitted, and no batch is evaluated.
   public static RolloutStep unchanged(Membership memory) {
     return new RolloutStep(
         memory,
@@ -44,7 +42,6 @@ public record RolloutStep(
         List.of());
   }
 
-  /// Copies the collections.
   public RolloutStep {
     running = Collections.unmodifiableSortedSet(new TreeSet<>(running));
     admitted = Collections.unmodifiableSortedSet(new TreeSet<>(admitted));

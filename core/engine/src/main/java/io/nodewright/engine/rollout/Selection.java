@@ -4,14 +4,14 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Map;
 
-/// Which of the nodes in scope a selector matches.
+/// Matches label selectors against the nodes in scope.
 @FunctionalInterface
 public interface Selection {
 
-  /// Places of these nodes, in the order of their names; not to be changed.
+  /// The indexes of the matching nodes, in name order. The caller must not modify the result.
   BitSet by(LabelSelector selector);
 
-  /// Of nodes with these labels.
+  /// A selection over nodes with these labels, indexed in iteration order.
   static Selection among(Collection<? extends Map<String, String>> labels) {
     return selector -> {
       BitSet nodes = new BitSet(labels.size());

@@ -6,8 +6,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/// The budget of one compartment during one pass. Slots are counted from the nodes' cordons and
-/// Jobs, not from batch membership, so neither a taint nor a failure frees one.
+/// The budget of one compartment during one reconcile. Slots are counted from the nodes' cordons
+/// and Jobs, not from batch membership, so neither a taint nor a failure frees one.
 final class Slots {
   private final ByName<RolloutNode> scope;
   private final BitSet counted = new BitSet();
@@ -33,7 +33,7 @@ final class Slots {
   private void count(int index) {
     RolloutNode node = scope.value(index);
     Disruption disruption = node.disruption();
-    // A node that still runs claims its pending cordon itself.
+    // A node that may still run is counted for its pending cordon in claim() instead.
     boolean pending = disruption.cordon() == Disruption.Cordon.PENDING && !node.runs();
     if (exempt(node) || !(pending || disruption.holdsSlot())) {
       return;
@@ -69,7 +69,7 @@ final class Slots {
     return Math.max(0, size - taken);
   }
 
-  /// What fills the budget; empty if a slot is free or about to be.
+  /// The nodes that exhaust the budget; empty if a slot is free or about to be.
   Optional<BudgetHold> hold(int size) {
     return failed.size() + blocked.size() >= size
         ? Optional.of(new BudgetHold(size, failed, blocked))

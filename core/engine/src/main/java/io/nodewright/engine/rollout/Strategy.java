@@ -13,7 +13,7 @@ public sealed interface Strategy {
     }
   }
 
-  /// Each passed batch adds `delta`, each failed one takes it away.
+  /// The size grows by `delta` after a successful batch, and shrinks by it after a failed one.
   record Linear(int initialBatch, int delta, Thresholds thresholds) implements Strategy {
     public Linear {
       Ranges.atLeast("initialBatch", initialBatch, 1);
@@ -21,7 +21,8 @@ public sealed interface Strategy {
     }
   }
 
-  /// Each passed batch multiplies by `growthFactor`, each failed one divides.
+  /// The size is multiplied by `growthFactor` after a successful batch, and divided by it after a
+  /// failed one.
   record Exponential(int initialBatch, int growthFactor, Thresholds thresholds)
       implements Strategy {
     public Exponential {
@@ -30,11 +31,13 @@ public sealed interface Strategy {
     }
   }
 
-  /// When a batch passes and when the compartment stops.
+  /// When a batch succeeds and when the compartment stops.
   ///
-  /// @param batchThreshold pass mark of a batch, percent
-  /// @param failureThreshold failed batches in a row that stop it; 0 for never
-  /// @param safetyLimit progress in percent from which failures no longer stop or shrink
+  /// @param batchThreshold the percentage of a batch's nodes that must succeed
+  /// @param failureThreshold the number of consecutive failed batches that stops the compartment; 0
+  ///   for never
+  /// @param safetyLimit the progress in percent from which failures no longer stop the compartment
+  ///   or shrink its batches
   record Thresholds(int batchThreshold, int failureThreshold, int safetyLimit) {
     /// The API's defaults.
     public static final Thresholds DEFAULTS = new Thresholds(100, 0, 50);
@@ -45,7 +48,7 @@ public sealed interface Strategy {
       Ranges.percent("safetyLimit", safetyLimit);
     }
 
-    /// The thresholds of a strategy.
+    /// The strategy's thresholds; [#DEFAULTS] if there is no strategy.
     public static Thresholds of(Strategy strategy) {
       return switch (strategy) {
         case None _ -> DEFAULTS;

@@ -1,13 +1,12 @@
 package io.nodewright.engine.rollout;
 
-/// A taint of a node.
+/// A node taint.
 ///
-/// @param key its key
-/// @param value its value; empty when it has none
+/// @param value empty if it has none
 /// @param effect `NoSchedule`, `PreferNoSchedule` or `NoExecute`
 public record Taint(String key, String value, String effect) {
 
-  /// The form of messages, `key=value:Effect`.
+  /// `key=value:Effect`, for messages.
   public String shown() {
     return (value.isEmpty() ? key : key + "=" + value) + ":" + effect;
   }

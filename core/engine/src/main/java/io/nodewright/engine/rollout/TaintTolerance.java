@@ -2,13 +2,13 @@ package io.nodewright.engine.rollout;
 
 import java.util.List;
 
-/// Whether a node's taints let a NodeWright work on it.
+/// Decides which of a node's taints a NodeWright tolerates.
 public final class TaintTolerance {
 
   private static final Toleration UNSCHEDULABLE =
       new Toleration("node.kubernetes.io/unschedulable", "Exists", "", "", Toleration.FOR_EVER);
 
-  /// The legacy runtime-required taint.
+  /// The runtime-required taint of the legacy Skyhook operator.
   public static final Taint LEGACY_RUNTIME_REQUIRED =
       new Taint("skyhook.nvidia.com", "runtime-required", "NoSchedule");
 
@@ -16,22 +16,21 @@ public final class TaintTolerance {
   private final boolean legacy;
   private final List<Toleration> additional;
 
-  /// The tolerance of a NodeWright.
+  /// Takes the tolerations of one NodeWright.
   ///
   /// @param runtimeRequired the configured runtime-required taint
-  /// @param legacy whether the legacy taint is tolerated too
-  /// @param additional its `additionalTolerations`
+  /// @param legacy whether [#LEGACY_RUNTIME_REQUIRED] is tolerated too
+  /// @param additional the NodeWright's `additionalTolerations`
   public TaintTolerance(Taint runtimeRequired, boolean legacy, List<Toleration> additional) {
     this.runtimeRequired = runtimeRequired;
     this.legacy = legacy;
     this.additional = List.copyOf(additional);
   }
 
-  /// Taints that are not tolerated.
+  /// The taints that are not tolerated. `PreferNoSchedule` is only a hint and never blocks.
   ///
-  /// @param taints of the node; `PreferNoSchedule` is only a hint and never blocks
-  /// @param lifecycleExempt whether not-ready and unreachable are tolerated: a member with a
-  ///   package in progress or erroring, so that a reboot does not cost its slot
+  /// @param lifecycleExempt whether the not-ready and unreachable taints are tolerated. They are
+  ///   for a batch member whose work has begun, so that a reboot does not cost it its slot.
   public List<Taint> untolerated(List<Taint> taints, boolean lifecycleExempt) {
     return taints.stream().filter(taint -> !tolerated(taint, lifecycleExempt)).toList();
   }

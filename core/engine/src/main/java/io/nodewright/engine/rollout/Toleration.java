@@ -1,18 +1,17 @@
 package io.nodewright.engine.rollout;
 
-/// A toleration with Kubernetes' own matching.
+/// A Kubernetes toleration.
 ///
-/// @param key the taint's key; empty with `Exists` for every key
-/// @param operator `Exists`, or `Equal` (also for an empty text)
-/// @param value compared with `Equal`
-/// @param effect the taint's effect; empty for every effect
-/// @param seconds how long `NoExecute` is tolerated; negative for ever
+/// @param key empty, with `Exists`, to match every key
+/// @param operator `Exists` or `Equal`; empty means `Equal`
+/// @param effect empty to match every effect
+/// @param seconds how long `NoExecute` is tolerated; negative for no limit
 public record Toleration(String key, String operator, String value, String effect, long seconds) {
 
-  /// Without a time limit.
+  /// The value of [#seconds] for no time limit.
   public static final long FOR_EVER = -1;
 
-  /// Whether it tolerates that taint.
+  /// Whether the toleration matches the taint, by Kubernetes' rules.
   public boolean tolerates(Taint taint) {
     if (!effect.isEmpty() && !effect.equals(taint.effect())) {
       return false;

@@ -1,5 +1,5 @@
-/// Which nodes are next: scope, ignore and taints, budgets, compartments, batches and their growth,
-/// and the order numbers of nodes.
+/// The batch algorithm, which chooses the nodes to work on next, and its inputs: selectors, taints,
+/// budgets, compartments and growth strategies.
 @NullMarked
 package io.nodewright.engine.rollout;
 

@@ -6,17 +6,13 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A package's ConfigMap as it was seen.
+/// The observed state of a package's ConfigMap.
 ///
-/// @param nodeWright owner by label
-/// @param ref package and version, from its annotations
-/// @param name object name
-/// @param uid its UID
-/// @param resourceVersion its version, for conditional writes
-/// @param ownerUid UID of its controller owner; empty when it has none
+/// @param nodeWright read from its label
+/// @param ref read from its annotations
+/// @param ownerUid the UID of its controller; empty if it has none
 /// @param deleting whether it has a deletion timestamp
-/// @param gateOpen whether an earlier release marked it while delivering an edit
-/// @param data its data
+/// @param gateOpen whether an earlier release annotated it while delivering an edit
 /// @param firstNode the claim on `SKYHOOK_NODE_ORDER` 0
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
@@ -32,7 +28,7 @@ public record ConfigMapView(
     SortedMap<String, String> data,
     FirstNode firstNode) {
 
-  /// A ConfigMap without a claim.
+  /// A ConfigMap on which no node has claimed `SKYHOOK_NODE_ORDER` 0.
   public ConfigMapView(
       String nodeWright,
       PackageRef ref,
@@ -56,7 +52,6 @@ public record ConfigMapView(
         FirstNode.NONE);
   }
 
-  /// Copies the data.
   public ConfigMapView {
     data = Collections.unmodifiableSortedMap(new TreeMap<>(data));
   }

@@ -3,16 +3,17 @@ package io.nodewright.engine.snapshot;
 import java.time.Duration;
 import java.time.Instant;
 
-/// What a drain would otherwise forget: `drain` in the annotation `rollout_<nw>`.
+/// The stored state of a node's drain: the field `drain` in the annotation `rollout_<nw>`.
 ///
 /// @param serving whether the node was in service, although it may be empty and tainted by now
-/// @param suspended when a closing window last ended its drain; [Instant#EPOCH] if none did
+/// @param suspended when a closing maintenance window last ended its drain; [Instant#EPOCH] if none
+///   did
 /// @param elapsed how long its earlier drains took, which counts towards `drainConfig.timeout`
-/// @param volumesSince when its reboot began to wait for volumes; [Instant#EPOCH] if it does not
+/// @param volumesSince when its reboot began to wait for volumes; [Instant#EPOCH] if it is not
+///   waiting
 public record DrainRecord(
     boolean serving, Instant suspended, Duration elapsed, Instant volumesSince) {
 
-  /// Nothing is recorded.
   public static final DrainRecord NONE =
       new DrainRecord(false, Instant.EPOCH, Duration.ZERO, Instant.EPOCH);
 
@@ -21,17 +22,15 @@ public record DrainRecord(
     return !suspended.equals(Instant.EPOCH);
   }
 
-  /// A copy for a node that was in service, or not.
   public DrainRecord withServing(boolean inService) {
     return new DrainRecord(inService, suspended, elapsed, volumesSince);
   }
 
-  /// A copy with another suspension.
+  /// A copy with other values for [#suspended] and [#elapsed].
   public DrainRecord withSuspension(Instant at, Duration total) {
     return new DrainRecord(serving, at, total, volumesSince);
   }
 
-  /// A copy with another start of the wait for volumes.
   public DrainRecord withVolumesSince(Instant start) {
     return new DrainRecord(serving, suspended, elapsed, start);
   }

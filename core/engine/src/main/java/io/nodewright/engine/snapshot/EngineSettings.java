@@ -6,16 +6,15 @@ import java.time.Duration;
 
 /// The operator's settings that decisions depend on.
 ///
-/// @param agentImage default agent image
+/// @param agentImage the default agent image
 /// @param operatorVersion the version to stamp on objects, normally [#API_LEVEL]
-/// @param runtimeRequiredTaint the configured taint
-/// @param legacyEnabled whether the legacy taint is handled
-/// @param reapplyOnReboot whether a reboot resets a node's record
-/// @param stageTimeout default bound of a stage; zero for none
+/// @param legacyEnabled whether Skyhook's runtime-required taint is recognized too
+/// @param reapplyOnReboot whether a reboot resets a node's package records
+/// @param stageTimeout the default timeout of a stage; zero for none
 /// @param backoffLimit retries after the first attempt
-/// @param ttlSucceeded how long a complete Job is kept
+/// @param ttlSucceeded how long a successful Job is kept
 /// @param ttlFailed how long a failed Job is kept
-/// @param idleInterval longest pause between passes
+/// @param idleInterval the resync interval: the longest time between two reconciles
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record EngineSettings(
@@ -42,7 +41,7 @@ public record EngineSettings(
     }
   }
 
-  /// What an operator has that is told nothing but its agent image.
+  /// The default settings.
   public static EngineSettings standard(String agentImage, String operatorVersion) {
     return new EngineSettings(
         agentImage,

@@ -2,18 +2,18 @@ package io.nodewright.engine.snapshot;
 
 import java.time.Instant;
 
-/// The claim on `SKYHOOK_NODE_ORDER` 0. It is stored on the package's ConfigMap, because writes to
-/// different Nodes cannot exclude each other.
+/// A node's claim on `SKYHOOK_NODE_ORDER` 0. It is stored on the package's ConfigMap, because
+/// writes to different Nodes cannot exclude each other.
 ///
 /// @param rollout see [NodeOrder#rollout]
-/// @param started whether the node was seen with its number
+/// @param started whether the node has stored its number
 public record FirstNode(
     int rollout, String node, String nodeUid, Instant claimed, boolean started) {
 
   /// No node has made a claim.
   public static final FirstNode NONE = new FirstNode(0, "", "", Instant.EPOCH, false);
 
-  /// Whether this is the claim of that Node object.
+  /// Whether this node, by name and UID, made the claim.
   public boolean isOf(NodeView view) {
     return node.equals(view.name()) && nodeUid.equals(view.uid());
   }

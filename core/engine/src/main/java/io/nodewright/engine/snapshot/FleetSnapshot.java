@@ -11,22 +11,19 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// All that one pass knows of the cluster.
+/// The state of the cluster that one reconcile decides on. Maps are keyed by object name unless
+/// noted.
 ///
-/// @param settings of the operator
-/// @param nodes by name
-/// @param nodeWrights by name
-/// @param policies by name
-/// @param jobs our Jobs by node name, each list by Job name
-/// @param configMaps package ConfigMaps by object name
-/// @param metadata node-metadata ConfigMaps by object name
-/// @param refusals creates that were refused, by what was to be created
-/// @param busyNodes nodes whose actions of an earlier pass still run, each with the NodeWright of
-///   that pass: nothing new is decided for them
-/// @param pods pods that are watched
-/// @param emittedEvents what each NodeWright's last decision had told of, see
+/// @param policies the DeploymentPolicies
+/// @param jobs the operator's Jobs by node name, each list sorted by Job name
+/// @param configMaps the package ConfigMaps
+/// @param metadata the node-metadata ConfigMaps
+/// @param refusals rejected creates, by the key of the Job or ConfigMap
+/// @param busyNodes nodes that still have actions in flight from an earlier reconcile, each with
+///   the NodeWright of that reconcile; they get no new actions
+/// @param pods the workload pods that are being watched
+/// @param emittedEvents by NodeWright, the `emittedEvents` of its last
 ///   [Decision][io.nodewright.engine.Decision]
-/// @param maintenancePolicies by name
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record FleetSnapshot(
@@ -71,8 +68,8 @@ public record FleetSnapshot(
         Collections.emptySortedMap());
   }
 
-  /// Wraps the maps, which must not change afterwards: they are large, and the reader makes them
-  /// for one pass.
+  /// Wraps most maps instead of copying them, because they are large. The caller must not modify
+  /// them afterwards.
   public FleetSnapshot {
     nodes = ByName.copyOf(nodes);
     nodeWrights = Collections.unmodifiableSortedMap(nodeWrights);
@@ -86,7 +83,7 @@ public record FleetSnapshot(
     maintenancePolicies = Collections.unmodifiableSortedMap(maintenancePolicies);
   }
 
-  /// A fleet of which no pod is watched and nothing was told.
+  /// A cluster without watched pods, emitted events or MaintenancePolicies.
   public FleetSnapshot(
       EngineSettings settings,
       SortedMap<String, NodeView> nodes,
@@ -111,7 +108,7 @@ public record FleetSnapshot(
         new TreeMap<>());
   }
 
-  /// A fleet with nothing in it.
+  /// A cluster without any objects.
   public static FleetSnapshot empty(EngineSettings settings) {
     return new FleetSnapshot(
         settings,
@@ -125,7 +122,7 @@ public record FleetSnapshot(
         new TreeMap<>());
   }
 
-  /// Our Jobs on that node, of every NodeWright.
+  /// The Jobs of all NodeWrights on this node.
   public List<JobFacts> jobsOn(String node) {
     return jobs.getOrDefault(node, List.of());
   }

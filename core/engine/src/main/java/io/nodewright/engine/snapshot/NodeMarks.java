@@ -5,7 +5,8 @@ import io.nodewright.engine.names.ByName;
 import java.util.List;
 import java.util.SortedMap;
 
-/// Who owns the parts of a node that the operator shares with other controllers.
+/// Who owns the parts of a node that the operator shares with other controllers, and the node's
+/// pending health checks.
 ///
 /// @param cordonClaims other field managers that own `spec.unschedulable`, sorted
 /// @param ownTaint whether the operator added the current runtime-required taint
@@ -18,15 +19,14 @@ public record NodeMarks(
     ScaleDown scaleDown,
     Parsed<SortedMap<String, Verification>> unverified) {
 
-  /// The marks of a node that awaits no health check.
+  /// The value for a node without pending health checks.
   public NodeMarks(List<String> cordonClaims, boolean ownTaint, ScaleDown scaleDown) {
     this(cordonClaims, ownTaint, scaleDown, new Parsed<>(NodeRecord.ABSENT, ByName.empty()));
   }
 
-  /// A node that nobody has marked.
+  /// The value for a node that has none of these.
   public static final NodeMarks NONE = new NodeMarks(List.of(), false, ScaleDown.NONE);
 
-  /// Copies the names.
   public NodeMarks {
     cordonClaims = List.copyOf(cordonClaims);
   }
@@ -34,13 +34,12 @@ public record NodeMarks(
   /// The annotations that keep autoscalers from removing a node.
   ///
   /// @param ours whether the node has the operator's record of what it added
-  /// @param added keys that the operator added and nobody has changed since
-  /// @param foreign keys that somebody else set
+  /// @param added keys that the operator added and that are unchanged since
+  /// @param foreign keys that someone else set
   public record ScaleDown(boolean ours, List<String> added, List<String> foreign) {
-    /// A node without any.
+    /// The value for a node without such annotations.
     public static final ScaleDown NONE = new ScaleDown(false, List.of(), List.of());
 
-    /// Copies the keys.
     public ScaleDown {
       added = List.copyOf(added);
       foreign = List.copyOf(foreign);

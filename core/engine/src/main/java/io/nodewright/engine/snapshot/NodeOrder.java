@@ -6,9 +6,9 @@ package io.nodewright.engine.snapshot;
 /// @param number negative if a reset has ended the earlier rollouts and the node has not started
 public record NodeOrder(String version, int rollout, int number) {
 
-  /// What a reset writes so that the next node to start gets 0.
+  /// The value that a reset writes, so that the next node to start gets 0.
   ///
-  /// @param latestRollout the highest on any node
+  /// @param latestRollout the highest rollout number on any node
   public static NodeOrder reset(int latestRollout) {
     return new NodeOrder("", latestRollout + 1, -1);
   }

@@ -9,22 +9,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// What a node carries of one NodeWright in its annotations and labels. Texts are as stored, so
-/// that a write can name what it was decided on; an absent one is [#ABSENT].
+/// One NodeWright's annotations and labels on a node. The raw text is kept, so that a patch can
+/// test it as a precondition. A missing key has the text [#ABSENT].
 ///
-/// @param state annotation `nodeState_<nw>`, read
-/// @param stateText the same as stored
-/// @param statusText annotation `status_<nw>`
-/// @param statusLabel label `status_<nw>`
-/// @param versionText annotation `version_<nw>`
-/// @param cordonText annotation `cordon_<nw>`; presence is what counts
-/// @param drainStartText annotation `drainStart_<nw>`
-/// @param drainBlockedText annotation `drainBlocked_<nw>`
-/// @param rebootedText annotation `rebooted_<nw>`
-/// @param drainBlocked annotation `drainBlocked_<nw>`, read; empty when absent or unreadable
-/// @param managed annotation `managed_<nw>`: what the host has of each package, which survives a
+/// @param state the parsed annotation `nodeState_<nw>`
+/// @param stateText the text of that annotation
+/// @param statusText the annotation `status_<nw>`
+/// @param statusLabel the label `status_<nw>`
+/// @param versionText the annotation `version_<nw>`
+/// @param cordonText the annotation `cordon_<nw>`; only its presence matters
+/// @param drainStartText the annotation `drainStart_<nw>`
+/// @param drainBlockedText the annotation `drainBlocked_<nw>`
+/// @param rebootedText the annotation `rebooted_<nw>`
+/// @param drainBlocked parsed from `drainBlockedText`; empty if that is absent or invalid
+/// @param managed the annotation `managed_<nw>`, a copy of the package records that survives a
 ///   reset
-/// @param rollout annotation `rollout_<nw>`
+/// @param rollout the annotation `rollout_<nw>`
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeRecord(
@@ -68,12 +68,11 @@ public record NodeRecord(
         new Parsed<>(ABSENT, RolloutRecord.NONE));
   }
 
-  /// Copies the blockers.
   public NodeRecord {
     drainBlocked = List.copyOf(drainBlocked);
   }
 
-  /// A record without blockers.
+  /// A record without drain blockers.
   public NodeRecord(
       NodeState state,
       String stateText,
@@ -97,35 +96,37 @@ public record NodeRecord(
         List.of());
   }
 
-  /// The text of a key that is not there. No stored value can be it: annotations hold no NUL.
+  /// The text of a missing key. It cannot clash with a stored value, because annotations contain no
+  /// NUL.
   public static final String ABSENT = "\0";
 
-  /// Nothing carried.
+  /// The value for a node without any of the NodeWright's keys.
   public static final NodeRecord NONE =
       new NodeRecord(
           NodeState.EMPTY, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT);
 
-  /// Whether the NodeWright holds the node's cordon, or a share in it.
+  /// Whether the NodeWright owns the node's cordon, alone or with others.
   public boolean cordons() {
     return !cordonText.equals(ABSENT);
   }
 
-  /// Whether any of our keys for the NodeWright is there.
+  /// Whether the node has any of the NodeWright's annotations or labels.
   public boolean touched() {
     return !equals(NONE);
   }
 
-  /// The readable records of `nodeState_<nw>`, including history.
+  /// The package records in `nodeState_<nw>`, including those of earlier versions; none if it is
+  /// unreadable.
   public SortedMap<PackageRef, PackageRecord> entries() {
     return NodeState.entriesOf(state);
   }
 
-  /// The readable records of `managed_<nw>`.
+  /// The package records in `managed_<nw>`; none if it is unreadable.
   public SortedMap<PackageRef, PackageRecord> managedEntries() {
     return NodeState.entriesOf(managed.value());
   }
 
-  /// The readable record of that package; empty when absent or unreadable.
+  /// The record of this package version; empty if it has none or the annotation is unreadable.
   public Optional<PackageRecord> entry(PackageRef ref) {
     return switch (state) {
       case NodeState.Known readable -> readable.entry(ref);

@@ -14,7 +14,6 @@ public record NodeTeardown(
   /// Not being deleted, and without volumes.
   public static final NodeTeardown NONE = new NodeTeardown(false, List.of(), List.of());
 
-  /// Copies the names.
   public NodeTeardown {
     volumesAttached = List.copyOf(volumesAttached);
     volumesInUse = List.copyOf(volumesInUse);

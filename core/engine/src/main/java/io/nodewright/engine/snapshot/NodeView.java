@@ -11,22 +11,15 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// A node as it was seen: only what decisions need. A heartbeat leaves it equal.
+/// The fields of a Node that decisions depend on. A heartbeat changes only `resourceVersion`.
 ///
-/// @param name its name
-/// @param uid its UID; a node re-created under the same name has another
-/// @param resourceVersion its version when this view was made; not part of what makes two views
-///   equal
-/// @param labels all of its labels
-/// @param taints its taints
-/// @param unschedulable `spec.unschedulable`
-/// @param persistentCordon whether the annotation `runtimeRequiredCordon` is there
-/// @param untouched whether it carries no annotation under our prefix, of any NodeWright: only such
-///   a node is new
+/// @param resourceVersion ignored by [#sameAs]
+/// @param persistentCordon whether the annotation `runtimeRequiredCordon` is present
+/// @param untouched whether it has none of the operator's annotations, which makes it a new node
 /// @param ignored whether the label `ignore` is exactly `true`
-/// @param bootId `status.nodeInfo.bootID`; empty when not reported
-/// @param records what it carries of each NodeWright, by NodeWright name
-/// @param conditions our node conditions, by NodeWright name
+/// @param bootId `status.nodeInfo.bootID`; empty if not reported
+/// @param records each NodeWright's annotations and labels, by its name
+/// @param conditions each NodeWright's node conditions, by its name
 /// @param marks who owns its cordon, runtime-required taint and autoscaler annotations
 /// @param ready whether its `Ready` condition is true
 /// @param teardown whether it is being deleted, and which volumes it still has
@@ -115,7 +108,7 @@ public record NodeView(
         true);
   }
 
-  /// A node without ownership marks.
+  /// A Ready node with [NodeMarks#NONE].
   public NodeView(
       String name,
       String uid,
@@ -145,7 +138,6 @@ public record NodeView(
         NodeMarks.NONE);
   }
 
-  /// Copies the collections.
   public NodeView {
     labels = ByName.copyOf(labels);
     taints = List.copyOf(taints);
@@ -153,7 +145,7 @@ public record NodeView(
     conditions = ByName.copyOf(conditions);
   }
 
-  /// A node without a persistent cordon, which is new where it carries no record.
+  /// A node without a persistent cordon. It counts as new if `records` is empty.
   public NodeView(
       String name,
       String uid,
@@ -196,7 +188,7 @@ public record NodeView(
         && verifications().values().stream().anyMatch(each -> each.awaitedBy(nodeWright));
   }
 
-  /// Who keeps it from being scheduled, as that NodeWright sees it.
+  /// Who has cordoned the node, from the point of view of this NodeWright.
   public CordonFacts cordon(String nodeWright) {
     SortedSet<String> others = new TreeSet<>();
     records.forEach(
@@ -213,27 +205,27 @@ public record NodeView(
         marks.cordonClaims());
   }
 
-  /// What it carries of that NodeWright; [NodeRecord#NONE] when nothing.
+  /// This NodeWright's annotations and labels; [NodeRecord#NONE] if it has none.
   public NodeRecord record(String nodeWright) {
     NodeRecord found = records.get(nodeWright);
     return found == null ? NodeRecord.NONE : found;
   }
 
-  /// Whether it is the node that another view is of, and carries the same of that NodeWright: its
-  /// record, and who keeps the node from being scheduled. Heartbeats and labels make no difference.
+  /// Whether both views have the same UID, the same cordon owners, and the same annotations and
+  /// labels for this NodeWright. Other changes, such as heartbeats, are ignored.
   public boolean unchangedSince(NodeView other, String nodeWright) {
     return uid.equals(other.uid)
         && cordon(nodeWright).equals(other.cordon(nodeWright))
         && record(nodeWright).equals(other.record(nodeWright));
   }
 
-  /// Our two conditions on it for that NodeWright; [NodeConditions#NONE] when absent.
+  /// This NodeWright's two conditions on the node; [NodeConditions#NONE] if they are absent.
   public NodeConditions conditionsOf(String nodeWright) {
     NodeConditions found = conditions.get(nodeWright);
     return found == null ? NodeConditions.NONE : found;
   }
 
-  /// Whether this view says the same as another, whatever the object's version.
+  /// Whether both views are equal apart from their resourceVersion.
   public boolean sameAs(NodeView other) {
     return uid.equals(other.uid)
         && name.equals(other.name)
@@ -253,18 +245,16 @@ public record NodeView(
 
   /// The conditions `<nw>/NotReady` and `<nw>/Erroring` of a node.
   ///
-  /// @param present whether both are there
-  /// @param notReady status of `NotReady` is True
-  /// @param notReadySince its last transition
-  /// @param erroring status of `Erroring` is True
-  /// @param erroringSince its last transition
+  /// @param present whether the node has both
+  /// @param notReadySince the last transition time of `NotReady`
+  /// @param erroringSince the last transition time of `Erroring`
   public record NodeConditions(
       boolean present,
       boolean notReady,
       Instant notReadySince,
       boolean erroring,
       Instant erroringSince) {
-    /// Neither is there.
+    /// The value for a node without these conditions.
     public static final NodeConditions NONE =
         new NodeConditions(false, false, Instant.EPOCH, false, Instant.EPOCH);
   }

@@ -13,21 +13,19 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// `spec` of a NodeWright, decoded and with its semantic defaults.
+/// The decoded `spec` of a NodeWright, with its defaults applied.
 ///
-/// @param nodeSelector nodes it is for; an empty one matches every node
-/// @param budget flat concurrency limit; [Budget.Unset] when none is given
-/// @param deploymentPolicy name of the policy that replaces the budget; empty for none
-/// @param resetOnCompletion the override of the policy's reset setting
-/// @param priority place among NodeWrights; lower first
-/// @param sequencing how it holds back later ones
-/// @param serial one package per node and pass
-/// @param protectedPods pods that must leave before a drain; an empty selector protects none
-/// @param drain how nodes are drained
-/// @param additionalTolerations in spec order
-/// @param runtimeRequired whether the runtime-required taint waits for it
+/// @param nodeSelector an empty one matches every node
+/// @param budget `interruptionBudget`; [Budget.Unset] if there is none
+/// @param deploymentPolicy the name of the policy that replaces the budget; empty for none
+/// @param resetOnCompletion overrides the policy's `resetBatchStateOnCompletion`
+/// @param priority lower runs first
+/// @param serial whether a node runs only one package at a time
+/// @param protectedPods `podNonInterruptLabels`; an empty selector protects no pod
+/// @param runtimeRequired whether the runtime-required taint stays until this NodeWright is
+///   complete
 /// @param autoTaintNewNodes whether new nodes get that taint
-/// @param cordonAfter whether nodes are cordoned when that taint goes
+/// @param cordonAfter whether nodes are cordoned when that taint is removed
 /// @param packages by name
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
@@ -47,7 +45,6 @@ public record NodeWrightSpec(
     boolean cordonAfter,
     SortedMap<String, PackageSpec> packages) {
 
-  /// Copies the collections.
   public NodeWrightSpec {
     additionalTolerations = List.copyOf(additionalTolerations);
     packages = Collections.unmodifiableSortedMap(new TreeMap<>(packages));

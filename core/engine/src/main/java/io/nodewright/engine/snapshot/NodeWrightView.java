@@ -9,23 +9,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 
-/// A NodeWright as it was seen.
+/// The observed state of a NodeWright.
 ///
-/// @param name its name
-/// @param uid its UID
-/// @param resourceVersion its version, for conditional writes
-/// @param generation `metadata.generation`
-/// @param created when it was created
-/// @param paused annotation `pause` is exactly `true`
-/// @param disabled annotation `disable` is exactly `true`
+/// @param paused whether the annotation `pause` is exactly `true`
+/// @param disabled whether the annotation `disable` is exactly `true`
 /// @param deleting whether it has a deletion timestamp
-/// @param finalizer whether our finalizer is on it
-/// @param operatorVersion the `version` annotation; empty when absent
-/// @param spec what it wants
-/// @param specProblems what of the spec could not be decoded, for people; nothing starts while
-///   there is any
-/// @param status what its status says
-/// @param stoppedCompartments annotation `stopped-compartments`: consecutive failed batches by
+/// @param finalizer whether it has our finalizer
+/// @param operatorVersion the `version` annotation; empty if absent
+/// @param specProblems errors from decoding the spec; no work starts while there are any
+/// @param stoppedCompartments the annotation `stopped-compartments`: consecutive failed batches by
 ///   compartment
 /// @param deletingDependents whether a foreground deletion is still removing the objects it owns
 @RecordBuilder
@@ -47,7 +39,7 @@ public record NodeWrightView(
     SortedMap<String, Integer> stoppedCompartments,
     boolean deletingDependents) {
 
-  /// A NodeWright with no recorded stop and no foreground deletion.
+  /// A NodeWright without stopped compartments or a foreground deletion.
   public NodeWrightView(
       String name,
       String uid,
@@ -80,18 +72,16 @@ public record NodeWrightView(
         false);
   }
 
-  /// Copies the problems.
   public NodeWrightView {
     specProblems = List.copyOf(specProblems);
     stoppedCompartments = ByName.copyOf(stoppedCompartments);
   }
 
-  /// Its place in the total order.
+  /// The sort key for the order in which NodeWrights run.
   public Place place() {
     return new Place(spec.priority(), name);
   }
 
-  /// This view with another resource version.
   public NodeWrightView withResourceVersion(String version) {
     return toBuilder().resourceVersion(version).build();
   }

@@ -8,34 +8,34 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Pods of the cluster, as far as they are watched.
+/// The workload pods that the controller is watching.
 ///
-/// @param onNodes all pods of the nodes that are watched and whose pods are known; a node that is
-///   not there is not known, which is something else than empty
-/// @param guarded protected pods by NodeWright
-/// @param refused evictions that budgets refused, by node; forgotten when answered otherwise
+/// @param onNodes all pods of each node whose watch has synced; a missing key means unknown, not
+///   empty
+/// @param guarded the protected pods, by NodeWright
+/// @param refused unsuccessful evictions by node, each kept until a later attempt has another
+///   result
 public record PodsSeen(
     SortedMap<String, List<PodView>> onNodes,
     SortedMap<String, Guarded> guarded,
     SortedMap<String, List<Refused>> refused) {
 
-  /// Nothing is watched.
+  /// No pod is being watched.
   public static final PodsSeen NONE =
       new PodsSeen(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
-  /// Wraps the maps, which must not change afterwards.
+  /// Wraps the maps instead of copying them. The caller must not modify them afterwards.
   public PodsSeen {
     onNodes = Collections.unmodifiableSortedMap(onNodes);
     guarded = Collections.unmodifiableSortedMap(guarded);
     refused = Collections.unmodifiableSortedMap(refused);
   }
 
-  /// Pods that a NodeWright protects, on every node.
+  /// The pods that match a NodeWright's `podNonInterruptLabels`.
   ///
-  /// @param selector that they were watched by; another one's pods are not known
-  /// @param onNodes by node
+  /// @param selector the selector of the watch, which may lag behind the spec
+  /// @param onNodes by node name
   public record Guarded(LabelSelector selector, SortedMap<String, List<PodView>> onNodes) {
-    /// Wraps the map.
     public Guarded {
       onNodes = Collections.unmodifiableSortedMap(onNodes);
     }

@@ -3,11 +3,10 @@ package io.nodewright.engine.snapshot;
 import io.nodewright.engine.rollout.CompartmentSpec;
 import java.util.List;
 
-/// A DeploymentPolicy as it was seen.
+/// The observed state of a DeploymentPolicy.
 ///
-/// @param name its name
 /// @param defaults the compartment `__default__`
-/// @param compartments the named ones
+/// @param compartments the named compartments
 /// @param resetOnCompletion `resetBatchStateOnCompletion`
 public record PolicyView(
     String name,
@@ -15,7 +14,6 @@ public record PolicyView(
     List<CompartmentSpec> compartments,
     boolean resetOnCompletion) {
 
-  /// Copies the compartments.
   public PolicyView {
     compartments = List.copyOf(compartments);
   }

@@ -3,35 +3,35 @@ package io.nodewright.engine.snapshot;
 import io.nodewright.engine.lifecycle.JobKey;
 import java.time.Instant;
 
-/// A create that the API server refused; kept in memory for speed alone. Lost at a restart, it is
-/// met again.
+/// A create of a Job or ConfigMap that the API server rejected. Kept only in memory, so after a
+/// restart the create is attempted again.
 ///
-/// @param key the Job that was to be created; for a ConfigMap the stage is of no meaning
-/// @param kind what happened
-/// @param object kind and name of the object, such as `Job gpu-tuning-…`
-/// @param message the API server's text, or who owns the name
-/// @param since first time
-/// @param retryAt not tried before
+/// @param key the Job to create; for a package's ConfigMap, the node is empty and the stage is
+///   meaningless
+/// @param object the kind and name, such as `Job gpu-tuning-…`
+/// @param message the API server's message, or a description of the name conflict
+/// @param since when it was first rejected
+/// @param retryAt the end of the back-off
 public record Refusal(
     JobKey key, Kind kind, String object, String message, Instant since, Instant retryAt) {
 
   private static final String JOB = "Job ";
 
-  /// Whether the object was to be a Job; else a ConfigMap.
+  /// Whether the object is a Job, rather than a ConfigMap.
   public boolean ofJob() {
     return object.startsWith(JOB);
   }
 
-  /// Name of the object.
+  /// [#object] without its kind.
   public String objectName() {
     return object.substring(object.indexOf(' ') + 1);
   }
 
-  /// Why it was refused.
+  /// Why the create was rejected.
   public enum Kind {
-    /// An object of somebody else holds the name.
+    /// An object with another owner has the name.
     NAME_TAKEN,
-    /// Admission, quota or another rule of the API server.
+    /// Rejected by admission, quota or validation.
     REJECTED
   }
 }

@@ -6,14 +6,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// A node's part in a NodeWright's rollout: the annotation `rollout_<nw>`. It is separate from the
-/// packages' records, which most nodes have in common.
+/// package records, which most nodes have in common.
 ///
-/// @param orders by package name
-/// @param orderKept whether the numbers stay in use although the packages' records were cleared
+/// @param orders the node's `SKYHOOK_NODE_ORDER` by package name
+/// @param orderKept whether those numbers stay in use although the package records were cleared
 /// @param batch when the node's latest batch was admitted; [Instant#EPOCH] if not recorded
 /// @param disrupting whether a stage that needs a drained node has started under the present cordon
 /// @param bootId the last boot that `REAPPLY_ON_REBOOT` has handled; otherwise empty
-/// @param drain what has to be remembered of the node's drain
 public record RolloutRecord(
     SortedMap<String, NodeOrder> orders,
     boolean orderKept,
@@ -22,43 +21,37 @@ public record RolloutRecord(
     String bootId,
     DrainRecord drain) {
 
-  /// Nothing is recorded.
   public static final RolloutRecord NONE =
       new RolloutRecord(ByName.empty(), false, Instant.EPOCH, false, "", DrainRecord.NONE);
 
-  /// Copies the map.
   public RolloutRecord {
     orders = ByName.copyOf(orders);
   }
 
-  /// A copy with another number for one package.
+  /// A copy with another order number for one package. It also clears [#orderKept].
   public RolloutRecord withOrder(String packageName, NodeOrder order) {
     SortedMap<String, NodeOrder> all = new TreeMap<>(orders);
     all.put(packageName, order);
     return new RolloutRecord(all, false, batch, disrupting, bootId, drain);
   }
 
-  /// A copy whose numbers stay in use without the packages' records, or not.
+  /// A copy with another [#orderKept], which stays false if there are no order numbers.
   public RolloutRecord withOrderKept(boolean kept) {
     return new RolloutRecord(orders, kept && !orders.isEmpty(), batch, disrupting, bootId, drain);
   }
 
-  /// A copy with another batch.
   public RolloutRecord withBatch(Instant admitted) {
     return new RolloutRecord(orders, orderKept, admitted, disrupting, bootId, drain);
   }
 
-  /// A copy in which disruptive work has begun, or not.
   public RolloutRecord withDisrupting(boolean begun) {
     return new RolloutRecord(orders, orderKept, batch, begun, bootId, drain);
   }
 
-  /// A copy with another boot ID.
   public RolloutRecord withBootId(String id) {
     return new RolloutRecord(orders, orderKept, batch, disrupting, id, drain);
   }
 
-  /// A copy with another record of the drain.
   public RolloutRecord withDrain(DrainRecord changed) {
     return new RolloutRecord(orders, orderKept, batch, disrupting, bootId, changed);
   }

@@ -1,5 +1,5 @@
-/// What was seen, once per pass: immutable and sorted, made of the subjects' own facts. A thing
-/// that cannot be understood is a fact about that thing, never an exception.
+/// The engine's input: immutable, sorted views of the cluster's objects. Content that cannot be
+/// parsed is represented as data on its object, never as an exception.
 @NullMarked
 package io.nodewright.engine.snapshot;
 

@@ -2,15 +2,13 @@ package io.nodewright.engine.status;
 
 import java.time.Instant;
 
-/// A condition of a NodeWright.
+/// A status condition.
 ///
-/// @param type such as `Ready`; deprecated twins carry the group's prefix, which the border adds
-/// @param deprecatedTwin whether this is the prefixed twin of a bare condition
-/// @param holds its status: true for `True`
-/// @param reason one word
-/// @param message for people
-/// @param observedGeneration generation that it speaks of
-/// @param since when `holds` last changed
+/// @param type such as `Ready`, without any prefix
+/// @param deprecatedTwin whether this is the deprecated duplicate of a condition, whose type is
+///   stored with the API group as prefix
+/// @param holds whether its status is `True`
+/// @param since its `lastTransitionTime`
 public record Condition(
     String type,
     boolean deprecatedTwin,

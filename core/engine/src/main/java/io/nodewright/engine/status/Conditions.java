@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects the conditions of a NodeWright: keeps the transition time of what has not changed, and
-/// adds the deprecated twins.
+/// Builds a list of conditions. It keeps the transition times of unchanged ones, and adds the
+/// deprecated prefixed duplicates.
 public final class Conditions {
 
   private static final List<String> TWINNED =
@@ -17,18 +17,18 @@ public final class Conditions {
   private final Instant now;
   private final List<Condition> conditions = new ArrayList<>();
 
-  /// Starts from what is stored.
+  /// Starts an empty list.
   ///
-  /// @param before stored conditions
-  /// @param generation of the NodeWright
-  /// @param now of the pass
+  /// @param before the stored conditions
+  /// @param generation the `observedGeneration` of new conditions
+  /// @param now the transition time of changed conditions
   public Conditions(List<Condition> before, long generation, Instant now) {
     this.before = List.copyOf(before);
     this.generation = generation;
     this.now = now;
   }
 
-  /// Sets a condition, and its twin where it has one.
+  /// Sets a condition, and its deprecated prefixed duplicate if it has one.
   public void set(String type, boolean holds, String reason, String message) {
     add(type, false, holds, reason, message, false);
     if (TWINNED.contains(type)) {
@@ -36,12 +36,13 @@ public final class Conditions {
     }
   }
 
-  /// Sets the prefixed `Transition`, whose time also moves with reason and message.
+  /// Sets the deprecated `Transition` condition, whose time also changes with its reason and
+  /// message.
   public void setTransition(boolean holds, String reason, String message) {
     add("Transition", true, holds, reason, message, true);
   }
 
-  /// Keeps a stored condition as it is, twin included; nothing when it is not stored.
+  /// Carries over a stored condition and its prefixed duplicate, if they exist.
   public void keep(String type) {
     for (Condition condition : before) {
       if (condition.type().equals(type)) {
@@ -50,7 +51,7 @@ public final class Conditions {
     }
   }
 
-  /// All that was set, in the order in which it was set.
+  /// The conditions, in the order in which they were set.
   public List<Condition> all() {
     return List.copyOf(conditions);
   }

@@ -16,7 +16,6 @@ import java.util.TreeMap;
 ///
 /// @param waits the wait of the first node with each reason
 public record HeldNodes(List<Verdict> waits) {
-  /// The condition's type.
   public static final String CONDITION = "NodesHeld";
 
   private static final int MAX_CAUSE = 800;
@@ -104,7 +103,7 @@ public record HeldNodes(List<Verdict> waits) {
     return line(bounded(wait));
   }
 
-  /// The wait as the API server stores it: whole seconds, and a cause of one bounded line.
+  /// Normalizes a wait for storage: whole seconds, and a cause on one line of limited length.
   private static Verdict bounded(Verdict wait) {
     String cause = wait.message().replaceAll("\\R+", " ").replaceFirst("\\.$", "");
     if (cause.codePointCount(0, cause.length()) > MAX_CAUSE) {

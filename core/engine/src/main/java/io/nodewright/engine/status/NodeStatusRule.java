@@ -2,18 +2,19 @@ package io.nodewright.engine.status;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 
-/// The status of a node: the first rule that applies.
+/// Derives the status of a node from these inputs. The first rule that applies wins.
 ///
-/// @param unreadable its record cannot be read
-/// @param paused the NodeWright is paused
-/// @param complete every package is complete
-/// @param disabled the NodeWright is disabled
-/// @param ignored the ignore label is on the node
-/// @param tainted a taint is not tolerated, or a foreign object holds a name of ours
-/// @param waitsForOrder the order gate is closed for it
-/// @param timedOut an active package is timed out, or the drain is
-/// @param policyMissing the named policy does not exist
-/// @param begun it is a member and work has begun
+/// @param unreadable whether its state annotation cannot be parsed
+/// @param paused whether the NodeWright is paused
+/// @param complete whether every package is complete
+/// @param disabled whether the NodeWright is disabled
+/// @param ignored whether the node has the ignore label
+/// @param tainted whether a taint is not tolerated, or a Job or ConfigMap has a name conflict
+/// @param waitsForOrder whether it waits for an earlier NodeWright
+/// @param timedOut whether a stage has failed permanently, or the drain or a health check has timed
+///   out
+/// @param policyMissing whether the DeploymentPolicy does not exist
+/// @param begun whether it is in a batch and its work has begun
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeStatusRule(
@@ -28,7 +29,6 @@ public record NodeStatusRule(
     boolean policyMissing,
     boolean begun) {
 
-  /// The status.
   public Status status() {
     if (unreadable) {
       return Status.UNKNOWN;

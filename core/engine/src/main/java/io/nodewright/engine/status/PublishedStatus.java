@@ -11,24 +11,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// `status` of a NodeWright. It is a report, except that batch membership and batch state are read
-/// back. If they are lost, they are rebuilt from the Nodes.
+/// The `status` of a NodeWright. It is a report, except that batch membership and batch state are
+/// read back. If they are lost, they are rebuilt from the Nodes.
 ///
-/// @param status the roll-up; [Status#UNKNOWN] before the first pass
-/// @param present whether any status was stored yet
-/// @param observedGeneration generation last seen complete; 0 for none
-/// @param nodeStatus status of each node in scope
-/// @param nodeState copy of each node's readable record
-/// @param nodesInProgress nodes in progress or erroring
+/// @param status the overall status; [Status#UNKNOWN] before the first reconcile
+/// @param present whether a status has been stored yet
+/// @param observedGeneration the last generation that completed; 0 for none
+/// @param nodeStatus the status of each node in scope
+/// @param nodeState a copy of each node's package records, if they are readable
+/// @param nodesInProgress how many nodes are in progress or erroring
 /// @param completeNodes `<complete>/<selected>`
-/// @param packageList `name:version` items, sorted, joined by `,`
-/// @param conditions by type, bare ones before their twins
-/// @param nodePriority members and when they were picked; memory
-/// @param nodeOrderOffset entries that have left `nodePriority`; memory
+/// @param packageList `name:version` items, sorted and joined by `,`
+/// @param nodePriority when each batch member was admitted
+/// @param nodeOrderOffset how many nodes have left `nodePriority`
 /// @param nodeOrder each member's `SKYHOOK_NODE_ORDER`, or its position until it starts
-/// @param nodeBootIds boot id last handled
-/// @param configUpdates by package, the config keys that some node has yet to run or interrupt for
-/// @param compartments by name; their batch state is memory
+/// @param nodeBootIds the last handled boot ID of each node
+/// @param configUpdates by package, the changed config keys that some node has yet to apply or
+///   interrupt for
 /// @param waits why nodes are held, most severe first
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
@@ -50,7 +49,7 @@ public record PublishedStatus(
     SortedMap<String, CompartmentStatus> compartments,
     List<WaitSummary> waits) {
 
-  /// Nothing stored yet.
+  /// The value for a NodeWright without a stored status.
   public static final PublishedStatus NONE =
       new PublishedStatus(
           Status.UNKNOWN,
@@ -69,7 +68,6 @@ public record PublishedStatus(
           Collections.emptySortedMap(),
           Collections.emptySortedMap());
 
-  /// Copies the collections.
   public PublishedStatus {
     nodeStatus = ByName.copyOf(nodeStatus);
     nodeState = ByName.copyOf(nodeState);
@@ -118,7 +116,6 @@ public record PublishedStatus(
         HeldMessageParser.parse(conditions));
   }
 
-  /// This status with other conditions.
   public PublishedStatus withConditions(List<Condition> others) {
     return toBuilder().conditions(others).build();
   }
@@ -136,8 +133,8 @@ public record PublishedStatus(
         .anyMatch(condition -> condition.type().equals(StatusLimit.CONDITION));
   }
 
-  /// Whether storing this status changes which work may run. Members that have finished do not
-  /// count, because each reconcile drops them again.
+  /// Whether storing this status changes which work may run. Removing finished batch members does
+  /// not, because each reconcile drops them anyway.
   public boolean changesScheduling(PublishedStatus before) {
     return gained(before.nodePriority, nodePriority)
         || droppedWaitingMember(before)
@@ -145,7 +142,8 @@ public record PublishedStatus(
         || !before.batches().equals(batches());
   }
 
-  /// A member that a batch skipped is dropped only while a MaintenancePolicy holds it.
+  /// Whether a waiting node was removed from its batch, which happens only while a
+  /// MaintenancePolicy holds it.
   private boolean droppedWaitingMember(PublishedStatus before) {
     return before.nodePriority.keySet().stream()
         .anyMatch(
@@ -164,14 +162,12 @@ public record PublishedStatus(
         .toList();
   }
 
-  /// One compartment.
+  /// The status of one compartment.
   ///
-  /// @param matched nodes assigned
-  /// @param ceiling of its budget
-  /// @param inProgress nodes in progress
-  /// @param completed nodes complete
+  /// @param matched the number of nodes assigned to it
+  /// @param ceiling its budget as a number of nodes
   /// @param progressPercent `completed * 100 / matched`
-  /// @param batch memory of its batches; [BatchState#NONE] when it has no strategy
+  /// @param batch [BatchState#NONE] if it has no strategy
   public record CompartmentStatus(
       int matched,
       int ceiling,

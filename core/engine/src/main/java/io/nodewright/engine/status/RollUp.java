@@ -3,14 +3,13 @@ package io.nodewright.engine.status;
 import java.util.Collection;
 import java.util.List;
 
-/// The status of a NodeWright: the first rule that applies.
+/// Derives the overall status of a NodeWright from these inputs. The first rule that applies wins.
 ///
-/// @param paused it is paused
-/// @param disabled it is disabled
-/// @param policyMissing its policy does not exist
-/// @param behindBarrier an unfinished `sequencing: all` of a smaller priority number holds it
-/// @param nodes statuses of the nodes in scope
-/// @param everyNodeComplete every package is complete on all of them, or there is none
+/// @param policyMissing whether its DeploymentPolicy does not exist
+/// @param behindBarrier whether it waits for a NodeWright with `sequencing: all` and a lower
+///   priority number
+/// @param nodes the statuses of the nodes in scope
+/// @param everyNodeComplete also true if there are no nodes
 public record RollUp(
     boolean paused,
     boolean disabled,
@@ -19,12 +18,10 @@ public record RollUp(
     Collection<Status> nodes,
     boolean everyNodeComplete) {
 
-  /// Copies the statuses.
   public RollUp {
     nodes = List.copyOf(nodes);
   }
 
-  /// The status.
   public Status status() {
     if (paused) {
       return Status.PAUSED;

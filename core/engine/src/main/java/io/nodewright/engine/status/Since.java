@@ -2,12 +2,11 @@ package io.nodewright.engine.status;
 
 import java.time.Instant;
 
-/// Since when something holds, as far as the cluster tells.
+/// The start time of a wait, if it is known.
 public sealed interface Since {
 
-  /// A known time.
   record At(Instant time) implements Since {}
 
-  /// Nothing in the cluster tells.
+  /// No object in the cluster records the start time.
   record Unknown() implements Since {}
 }

@@ -2,7 +2,7 @@ package io.nodewright.engine.status;
 
 import java.util.Optional;
 
-/// The status of a node for one NodeWright, or of a NodeWright: exactly these eight words.
+/// The status of a NodeWright, or of one of its nodes.
 public enum Status {
   COMPLETE("complete"),
   BLOCKED("blocked"),
@@ -19,12 +19,12 @@ public enum Status {
     this.word = word;
   }
 
-  /// The word as written on nodes and in status.
+  /// The value in node annotations, node labels and the NodeWright's status.
   public String word() {
     return word;
   }
 
-  /// The status of that word; empty when there is none.
+  /// Parses a [#word]; empty if it is unknown.
   public static Optional<Status> of(String word) {
     for (Status status : values()) {
       if (status.word.equals(word)) {

@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 /// @param bytes the most that the per-node fields may take as JSON
 public record StatusLimit(int bytes) {
 
-  /// Leaves room for the spec and the conditions.
+  /// The default limit, which leaves room for the spec and the conditions.
   public static final StatusLimit DEFAULT = new StatusLimit(1 << 20);
 
   /// The most that batch membership may take when all other per-node fields are omitted.
@@ -22,7 +22,7 @@ public record StatusLimit(int bytes) {
   /// Room for some hundreds of members, so that a rollout always advances.
   private static final int MIN_MEMBER_BYTES = 50_000;
 
-  /// The condition that says what is omitted.
+  /// The type of the condition that lists the omitted fields.
   public static final String CONDITION = "StatusTruncated";
 
   private static final int TIMESTAMP = "'2006-01-02T15:04:05Z'".length();

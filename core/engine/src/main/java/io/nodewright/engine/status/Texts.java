@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/// Texts of conditions that clients match on.
+/// Messages for conditions. Clients match on their wording.
 public final class Texts {
 
   private static final int LISTED = 10;
@@ -27,7 +27,8 @@ public final class Texts {
 
   private Texts() {}
 
-  /// ` (a, b)` for up to ten names, nothing for none, a hint at the log for more.
+  /// Formats up to ten names as ` (a, b)`. Returns an empty string for none, and a truncation
+  /// notice for more.
   public static String nodeList(Collection<String> names) {
     if (names.isEmpty()) {
       return "";
@@ -37,15 +38,15 @@ public final class Texts {
         : " (" + String.join(", ", names) + ")";
   }
 
-  /// The message of `Ready`.
+  /// The message of the `Ready` condition.
   ///
-  /// @param complete nodes on which every package is complete, by name
-  /// @param statuses status of each node in scope
+  /// @param complete the names of the nodes on which every package is complete
+  /// @param statuses the status of each node in scope
   public static String ready(Collection<String> complete, SortedMap<String, Status> statuses) {
     Map<Status, List<String>> buckets = new EnumMap<>(Status.class);
     statuses.forEach(
         (node, status) -> {
-          if (status != Status.COMPLETE) { // those are listed as complete
+          if (status != Status.COMPLETE) { // complete nodes are listed separately
             buckets.computeIfAbsent(status, _ -> new ArrayList<>()).add(node);
           }
         });
@@ -69,10 +70,10 @@ public final class Texts {
     return text.toString();
   }
 
-  /// The message of `NodesIgnored` and `TaintNotTolerable` while they hold.
+  /// The message of `NodesIgnored` or `TaintNotTolerable` while it is true.
   ///
-  /// @param one what a listed node has
-  /// @param many what unlisted nodes have
+  /// @param one the cause, as worded when the nodes are listed
+  /// @param many the cause, as worded when there are too many to list
   public static String skipped(SortedSet<String> names, String one, String many) {
     return names.size() > LISTED
         ? names.size() + " nodes have " + many + ". Skipping."
@@ -101,7 +102,7 @@ public final class Texts {
         + more;
   }
 
-  /// Names of an event or log line: up to ten, then how many more.
+  /// Joins up to ten names, followed by the number of the rest.
   public static String some(Collection<String> names) {
     List<String> shown = names.stream().limit(LISTED).toList();
     String more = names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "";

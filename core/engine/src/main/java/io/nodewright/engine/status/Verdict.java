@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// @param packageName empty if it applies to the whole node
 /// @param message the cause, including the cluster's own message if there is one
 /// @param since when the wait began
-/// @param remedy the remedy; empty if none is needed
+/// @param remedy what the user can do; empty if no action is needed
 public record Verdict(
     String node, String packageName, Reason reason, String message, Since since, String remedy) {
 
@@ -19,7 +19,7 @@ public record Verdict(
     return new Verdict("", packageName, reason, cause, new Since.Unknown(), remedy);
   }
 
-  /// The same on another node.
+  /// A copy for another node.
   public Verdict on(String other) {
     return node.equals(other)
         ? this
@@ -172,7 +172,7 @@ public record Verdict(
       return word;
     }
 
-    /// Decides which of a node's reasons is reported.
+    /// The severity, which decides which of a node's reasons is reported.
     public Severity severity() {
       return severity;
     }

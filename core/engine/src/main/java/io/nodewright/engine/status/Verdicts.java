@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.RandomAccess;
 
-/// An unmodifiable list of wait reasons in which nodes share equal entries.
+/// An unmodifiable list of wait reasons. To save memory, nodes with the same plan share one
+/// [Verdict], and [#get] fills in the node's name.
 public final class Verdicts extends AbstractList<Verdict> implements RandomAccess {
 
   private final List<String> nodes;
@@ -18,29 +19,27 @@ public final class Verdicts extends AbstractList<Verdict> implements RandomAcces
     this.said = said;
   }
 
-  /// Takes verdicts in order.
+  /// Collects wait reasons in order.
   public static final class Builder {
     private final List<String> nodes;
     private final List<Verdict> said;
 
-    /// @param expected about how many come
+    /// @param expected the initial capacity
     public Builder(int expected) {
       this.nodes = new ArrayList<>(expected);
       this.said = new ArrayList<>(expected);
     }
 
-    /// Takes one.
     public void add(Verdict verdict) {
       nodes.add(verdict.node());
       said.add(verdict);
     }
 
-    /// Takes some.
     public void addAll(List<Verdict> verdicts) {
       verdicts.forEach(this::add);
     }
 
-    /// Takes what is said of another node as said of this one.
+    /// Adds another node's wait reasons as those of `node`, without copying them.
     public void addAll(String node, List<Verdict> ofAnother) {
       for (Verdict verdict : ofAnother) {
         nodes.add(node);
@@ -48,7 +47,7 @@ public final class Verdicts extends AbstractList<Verdict> implements RandomAcces
       }
     }
 
-    /// All that were taken; nothing may be added afterwards.
+    /// Returns the list. The builder must not be used afterwards.
     public Verdicts build() {
       return new Verdicts(nodes, said);
     }
@@ -57,7 +56,7 @@ public final class Verdicts extends AbstractList<Verdict> implements RandomAcces
   /// The most severe wait reason of each node, if it is at least `minimum`. A node with a running
   /// package has no routine wait.
   ///
-  /// @param verdicts of a decision, in which the entries of a node are adjacent
+  /// @param verdicts a decision's wait reasons, in which the entries of each node are adjacent
   public static List<Verdict> perNode(List<Verdict> verdicts, Severity minimum) {
     List<Verdict> shared = verdicts instanceof Verdicts lazy ? lazy.said : verdicts;
     List<Verdict> worst = new ArrayList<>();

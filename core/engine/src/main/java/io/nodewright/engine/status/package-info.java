@@ -1,5 +1,5 @@
-/// What is published: the status of nodes and of the NodeWright, its conditions and their texts,
-/// and the verdicts that all renderers share.
+/// The engine's report: the status of nodes and of the NodeWright, its conditions and their
+/// messages, and the wait reasons from which conditions, events, metrics and the CLI are rendered.
 @NullMarked
 package io.nodewright.engine.status;
 

@@ -26,8 +26,9 @@ record CachedNode(
         node.node(), node.jobs(), node.order(), node.member(), node.facts(), rollout, slot, plan);
   }
 
-  /// Whether it was made from what is seen now, but for the rollout and the config gates.
-  @SuppressWarnings("ReferenceEquality") // a view is known again by being the same object
+  /// Whether the entry was derived from the same inputs as `now`. The caller also checks the node's
+  /// admission and pending config edits.
+  @SuppressWarnings("ReferenceEquality") // views are immutable and shared, so identity is enough
   boolean validFor(NodeContext now) {
     return view == now.node()
         && jobs == now.jobs()
@@ -37,7 +38,7 @@ record CachedNode(
         && now.ordinary();
   }
 
-  /// Whether a plan may be kept.
+  /// Whether the plan can be cached, or shared with identical nodes.
   static boolean reusable(NodeContext node, NodePlan plan) {
     return plan.actions().isEmpty()
         && plan.emittedEvents().isEmpty()

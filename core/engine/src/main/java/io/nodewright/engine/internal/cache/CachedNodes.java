@@ -22,8 +22,8 @@ final class CachedNodes {
   private Instant at = Instant.MIN;
   private ByName<CachedNode> nodes = ByName.empty();
 
-  /// A reconcile begins: what rests on something else, or was worked out later than now, is
-  /// forgotten.
+  /// Starts a reconcile. Clears the cache if its inputs have changed or the clock has gone
+  /// backwards.
   void begin(Basis now, Instant time) {
     if (!now.equals(basis) || time.isBefore(at)) {
       nodes = ByName.empty();
@@ -32,7 +32,6 @@ final class CachedNodes {
     at = time;
   }
 
-  /// By name.
   ByName<CachedNode> all() {
     return nodes;
   }
@@ -41,7 +40,8 @@ final class CachedNodes {
     nodes = known;
   }
 
-  /// All of the NodeWright that the plan of a node depends on, beside what [CachedNode] compares.
+  /// The inputs that all node plans of a NodeWright depend on. [CachedNode] compares the per-node
+  /// ones.
   record Basis(
       String uid,
       long generation,

@@ -26,8 +26,8 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the nodes of one reconcile through facts, admission and planning. Facts and plans are
-/// reused from an identical node or from the previous reconcile; admission never is.
+/// Derives facts, runs admission and plans actions for the nodes of one reconcile. Facts and plans
+/// are reused from an identical node or from the previous reconcile; admission never is.
 public final class CachingPlanner {
   private final OrderGate order;
   private final CachedNodes cache;
@@ -90,7 +90,7 @@ public final class CachingPlanner {
     return order;
   }
 
-  /// Runs the checks and the batch algorithm.
+  /// Runs the admission checks and the batch algorithm.
   public Batches admit(Checks checks) {
     return new Batches(scope, checks, i -> entries.get(i).rollout());
   }

@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Nodes with identical facts. One of them is examined and planned for all.
+/// An equivalence class of nodes with identical facts. The first node is planned, and the others
+/// share its plan.
 final class NodeClass {
-  /// Keeps the search short if a check gives each node its own message.
+  /// Keeps the linear search short if a check gives each node its own message.
   private static final int MAX_VARIANTS = 16;
 
   private final NodeContext first;
@@ -36,14 +37,14 @@ final class NodeClass {
     return rollout;
   }
 
-  /// The plan forevery member with this slot; empty if each needs its own.
+  /// The plan for every node of the class with this admission; empty if each node needs its own.
   Optional<NodePlan> plan(NodeAdmission slot, SharedState shared) {
     for (Variant variant : variants) {
       if (Objects.equals(variant.slot(), slot)) {
         return variant.plan();
       }
     }
-    // A running node also depends on other NodeWrights' Jobs and records.
+    // The plan of a running node also depends on other NodeWrights' Jobs and records.
     if (slot.running() || variants.size() == MAX_VARIANTS) {
       return Optional.empty();
     }

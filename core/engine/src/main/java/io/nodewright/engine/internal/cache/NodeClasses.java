@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Groups idle nodes that have the same signature, ordering and batch membership.
+/// Groups idle nodes that have the same signature and batch membership, and wait for the same
+/// earlier NodeWright.
 final class NodeClasses {
 
   private final NodeIndex index;

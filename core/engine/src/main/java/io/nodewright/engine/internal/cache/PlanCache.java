@@ -12,7 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What reconciles keep for later ones. Views are immutable, so they are compared by identity.
+/// Results that are reused across reconciles. Views are immutable, so they are compared by
+/// identity.
 public final class PlanCache {
   private final SortedMap<String, CachedNodes> nodes = new TreeMap<>();
   private final SortedMap<String, CachedProgress> progress = new TreeMap<>();
@@ -29,7 +30,7 @@ public final class PlanCache {
     }
   }
 
-  /// Starts a reconcile.
+  /// Returns the planner for a new reconcile.
   public CachingPlanner planner(ReconcileContext context) {
     FleetSnapshot seen = context.seen();
     NodeIndex index = lastIndex == null ? NodeIndex.of(seen) : lastIndex.next(seen);
@@ -56,7 +57,7 @@ public final class PlanCache {
     return cached.value();
   }
 
-  /// Forgets all other NodeWrights.
+  /// Drops the entries of all other NodeWrights.
   public void retain(Set<String> nodeWrights) {
     nodes.keySet().retainAll(nodeWrights);
     progress.keySet().retainAll(nodeWrights);

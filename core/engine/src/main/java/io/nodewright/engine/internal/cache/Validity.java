@@ -14,7 +14,7 @@ public record Validity(FleetSnapshot seen, Instant from, Instant deadline) {
   public boolean covers(FleetSnapshot current, Instant now) {
     return !now.isBefore(from)
         && now.isBefore(requeueAt(from))
-        // The pattern stops compiling when the snapshot gains a field.
+        // The record pattern stops compiling if the snapshot gains a field that is not compared.
         && current
             instanceof
             FleetSnapshot(
@@ -50,8 +50,8 @@ public record Validity(FleetSnapshot seen, Instant from, Instant deadline) {
     return deadline.isBefore(resync) ? deadline : resync;
   }
 
-  /// Whether the same objects stand under the same names.
-  @SuppressWarnings("ReferenceEquality") // a view is known again by being the same object
+  /// Whether both maps have the same keys and identical value instances.
+  @SuppressWarnings("ReferenceEquality") // views are immutable and shared, so identity is enough
   private static <V> boolean same(SortedMap<String, V> before, SortedMap<String, V> now) {
     if (before.size() != now.size()) {
       return false;

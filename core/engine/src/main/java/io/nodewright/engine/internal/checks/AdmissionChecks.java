@@ -21,13 +21,13 @@ import io.nodewright.engine.status.Verdict.Reason;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Everything that can hold a node. To add a check, implement [AdmissionCheck] or [BatchCheck] and
-/// list it here.
+/// Lists every check that can keep work from starting on a node. To add one, implement
+/// [AdmissionCheck] or `BatchCheck` and list it here.
 public final class AdmissionChecks {
   private AdmissionChecks() {}
 
-  /// The checks for one reconcile. [Batches] chooses among the nodes that the node checks leave
-  /// eligible.
+  /// The checks for one reconcile. The batch algorithm then chooses among the nodes that the node
+  /// checks leave eligible.
   public static Checks of(Scope scope) {
     return new Checks(nodeChecks(scope), List.of(new StopCheck(scope.context())));
   }

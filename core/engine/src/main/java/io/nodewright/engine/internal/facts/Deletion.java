@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What must happen before a deleted NodeWright can release its nodes.
+/// Whether a NodeWright that is being deleted can release its nodes, and what blocks that.
 public final class Deletion {
 
   private final ReconcileContext context;
@@ -17,7 +17,7 @@ public final class Deletion {
     this.cases = scope.representatives();
   }
 
-  /// Why the deletion may not continue; empty when it may.
+  /// Why the deletion is blocked; empty if it is not.
   public Optional<DeletionHold> hold() {
     if (!context.view().deleting()) {
       return Optional.empty();
@@ -67,6 +67,6 @@ public final class Deletion {
     return cases.values().stream().anyMatch(NodeContext::uninstallWork);
   }
 
-  /// The reason and message of `DeletionBlocked`.
+  /// The reason and message of the `DeletionBlocked` condition.
   public record DeletionHold(String reason, String message) {}
 }

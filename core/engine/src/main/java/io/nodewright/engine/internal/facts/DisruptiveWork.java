@@ -7,14 +7,15 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.List;
 
-/// How far a NodeWright is with the work that MaintenancePolicies govern.
+/// Tracks the work that needs a drained node, which is what MaintenancePolicies govern.
 public final class DisruptiveWork {
 
   private DisruptiveWork() {}
 
-  /// Whether a policy that selects the node has to allow its next work.
+  /// Whether the node's next work needs permission from the policies that select it.
   ///
-  /// @param alike a node with the same facts, whose derived facts are shared
+  /// @param alike a node with identical facts, which is queried instead to avoid deriving them
+  ///   again
   public static boolean governed(NodeContext node, NodeContext alike) {
     return (node.member() ? alike.drain().needed() : ahead(alike))
         && !PolicyExemption.applies(node);
@@ -36,8 +37,9 @@ public final class DisruptiveWork {
                         && !node.entries().containsKey(spec.ref()));
   }
 
-  /// Whether a stage that needs a drained node has started under the present cordon. An open record
-  /// proves nothing, because a rerun or an uninstall opens it before the drain.
+  /// Whether a stage that needs a drained node has started under the present cordon. An in-progress
+  /// package record does not prove that, because a rerun or an uninstall writes it before the
+  /// drain.
   public static boolean begun(NodeContext node) {
     return node.node().unschedulable()
         && (node.rollout().disrupting()

@@ -56,12 +56,12 @@ public final class DrainReadiness {
     return !gated.isEmpty();
   }
 
-  /// Packages that need it, by name.
+  /// The packages that need a drained node, in name order.
   public List<PackageSpec> gated() {
     return gated;
   }
 
-  /// Protected pods that hold the node, or would hold it once it is cordoned.
+  /// The protected pods that delay the node's drain, or would once it is cordoned.
   public List<PodRef> heldBy() {
     LabelSelector selector = context.view().spec().protectedPods();
     if (!needed() || selector.empty()) {
@@ -73,7 +73,7 @@ public final class DrainReadiness {
     return ProtectedPods.holding(selector, pods);
   }
 
-  /// How far the node is.
+  /// The node's progress towards being drained, computed on first use.
   public QuietStep step() {
     QuietStep known = step;
     if (known == null) {
@@ -128,7 +128,8 @@ public final class DrainReadiness {
         : drain;
   }
 
-  /// A drain that resumes in a later window is backdated by the time that it has already taken.
+  /// The drain's start time. A drain that resumes in a later maintenance window is backdated by the
+  /// time that it has already taken.
   private String startText() {
     String stored = node.record().drainStartText();
     Duration elapsed = node.rollout().drain().elapsed();
@@ -144,13 +145,13 @@ public final class DrainReadiness {
         && owed.type() == Interrupt.Type.REBOOT;
   }
 
-  /// Whether stages that need it may start.
+  /// Whether the node is cordoned and drained.
   public boolean ready() {
     return step() instanceof QuietStep.Quiet;
   }
 
-  /// Whether the time for the drain is over. While the NodeWright stands still none runs out: the
-  /// clock starts again after that.
+  /// Whether the drain has timed out. It cannot while the NodeWright is suspended, and the timeout
+  /// restarts afterwards.
   public boolean timedOut() {
     return needed()
         && !context.suspended()
@@ -158,7 +159,7 @@ public final class DrainReadiness {
         && drain instanceof DrainStep.TimedOut;
   }
 
-  /// The protected pods, when they were watched by the selector that the spec has now.
+  /// The protected pods; empty unless their watch uses the spec's current selector.
   private Optional<PodsSeen.Guarded> guarded() {
     return Optional.ofNullable(context.seen().pods().guarded().get(context.name()))
         .filter(seen -> seen.selector().equals(context.view().spec().protectedPods()));
@@ -187,16 +188,17 @@ public final class DrainReadiness {
     return OwedInterrupt.needsDrain(spec, record, node.changedKeys(spec))
         && runnable(spec, record)
         && fits(record)
-        && context.configMapRefusal(spec.ref()).isEmpty(); // it could not begin
+        && context.configMapRefusal(spec.ref()).isEmpty(); // otherwise the stage could not start
   }
 
-  /// Nobody has to leave for a record that would outgrow the node, and so is not begun.
+  /// Whether the record fits in the node's annotations. If not, the stage cannot start, so there is
+  /// no reason to drain.
   private boolean fits(PackageRecord record) {
     return node.entries().containsKey(record.ref())
         || RecordSize.excess(node, node.entries(), record) <= 0;
   }
 
-  /// The stage's Job has ended, and that is about to be recorded.
+  /// Whether the stage's Job has finished and its result is about to be recorded.
   private boolean hasEnded(PackageRecord record) {
     return node.ownJobs().stream()
         .filter(JobFacts::awaitsProcessing)
@@ -243,7 +245,7 @@ public final class DrainReadiness {
   }
 
   /// When to repeat each denied eviction as a dry run. A timed-out drain evicts nothing, and would
-  /// otherwise keep blaming a cause that has gone.
+  /// otherwise keep reporting a cause that no longer applies.
   public SortedMap<PodRef, Instant> rechecks(DrainStep.TimedOut drain) {
     SortedMap<PodRef, Instant> due = new TreeMap<>();
     if (context.view().spec().drain().disableEviction()) {

@@ -16,8 +16,8 @@ public final class FailedStages {
 
   private FailedStages() {}
 
-  /// The Job that stands as the mark that the entry's stage failed permanently; empty until that
-  /// Job is processed.
+  /// The permanently failed Job of the record's stage; empty if there is none, or its result is not
+  /// recorded yet.
   public static Optional<JobFacts> mark(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (job.processed() && failed(node, job, entry)) {
@@ -27,8 +27,8 @@ public final class FailedStages {
     return Optional.empty();
   }
 
-  /// Whether the stage of that record failed permanently: its Job is `Failed`, and processed or
-  /// about to be in this very reconcile because the record says `erroring`.
+  /// Whether the record's stage has failed permanently. Unlike [#mark], this also counts a failed
+  /// Job that is only being processed in this reconcile.
   public static boolean include(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (failed(node, job, entry)) {
@@ -38,13 +38,13 @@ public final class FailedStages {
     return false;
   }
 
-  /// Whether the node is timed out by them: some active package is, and is not about to leave that
-  /// by its uninstall, or because its config or Job is outdated and the stage begins again.
+  /// Whether some package has failed permanently on the node. A package does not count if it is
+  /// about to be uninstalled, or to run again because its config or Job is outdated.
   ///
-  /// @param entries the node's record as stored, or as it will be
+  /// @param entries the node's package records, before or after this reconcile's patch
   public static boolean timeOut(NodeContext node, Map<PackageRef, PackageRecord> entries) {
     if (node.ownJobs().isEmpty()) {
-      return false; // a failed Job is what tells
+      return false; // a permanent failure always has a failed Job
     }
     ReconcileContext context = node.context();
     for (PackageSpec spec : node.packages().values()) {
@@ -59,7 +59,7 @@ public final class FailedStages {
     return false;
   }
 
-  /// Whether the Job that failed stays: otherwise the stage begins again.
+  /// Whether the failed Job is kept. If it is deleted, the stage runs again.
   private static boolean stay(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (failed(node, job, entry) && node.keeps(job)) {

@@ -12,15 +12,16 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The records of a node that another operator, or an earlier release, has managed.
+/// Interprets the package records that another operator, or an earlier release, left on a node.
 final class InheritedRecords {
   private static final Set<String> AT_REST =
       Set.of(Status.COMPLETE.word(), Status.PAUSED.word(), Status.DISABLED.word());
 
   private InheritedRecords() {}
 
-  /// `stored`, with the spec's version as the current one wherever that operator called it
-  /// complete. It judged by that record alone, and a takeover must not restart or reboot anything.
+  /// Returns `stored` with the spec's version made current wherever the previous operator reported
+  /// it as complete. That operator looked only at this version's record, and a takeover must not
+  /// restart or reboot anything.
   static SortedMap<PackageRef, PackageRecord> order(
       SortedMap<PackageRef, PackageRecord> stored,
       NodeRecord record,

@@ -12,22 +12,22 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The annotation `managed_<nw>`. A reset or rerun deletes package records, with any plugin or by
-/// hand, but changes nothing on the host. This copy remembers what the host has and is owed.
+/// The annotation `managed_<nw>`. A reset or rerun deletes package records but changes nothing on
+/// the host, so this copy keeps track of the installed versions and their pending interrupts.
 public final class ManagedRecords {
 
   private ManagedRecords() {}
 
   /// The annotation's content.
   ///
-  /// @param cleared what is remembered of packages that have no record
+  /// @param cleared the saved copies for packages whose record was deleted
   public static NodeState.Known of(
       Collection<PackageRecord> current, Collection<PackageRecord> cleared) {
     SortedMap<PackageRef, PackageRecord> all = new TreeMap<>();
     cleared.forEach(each -> all.put(each.ref(), each));
     for (PackageRecord entry : current) {
       all.keySet().removeIf(ref -> ref.name().equals(entry.ref().name()));
-      // Clearing the record of an uninstall is the way to abandon it.
+      // Keep no copy during an uninstall, so that users can abandon it by deleting its record.
       if (!entry.inUninstallCycle()) {
         all.put(entry.ref(), copy(entry));
       }
@@ -51,7 +51,7 @@ public final class ManagedRecords {
         entry.pending().withInterruptId(""));
   }
 
-  /// `stored` with the members that another tool dropped when it rewrote the records.
+  /// Restores the fields that another tool dropped when it rewrote the records in `stored`.
   static SortedMap<PackageRef, PackageRecord> repair(
       SortedMap<PackageRef, PackageRecord> stored, SortedMap<PackageRef, PackageRecord> managed) {
     SortedMap<PackageRef, PackageRecord> repaired = stored;

@@ -32,7 +32,7 @@ public final class NodeContext {
   private @Nullable NodeFacts facts;
   private @Nullable DrainReadiness drain;
 
-  /// A node whose turn nobody holds back.
+  /// A node that waits for no earlier NodeWright.
   public NodeContext(ReconcileContext context, NodeView node) {
     this(
         context,
@@ -42,9 +42,9 @@ public final class NodeContext {
         context.view().status().nodePriority().containsKey(node.name()));
   }
 
-  /// @param jobs our Jobs on the node, of every NodeWright
-  /// @param order why it is not the NodeWright's turn there; empty when it is
-  /// @param member whether it is stored as a member
+  /// @param jobs the Jobs of all NodeWrights on the node
+  /// @param order the earlier NodeWright that the node waits for, if any
+  /// @param member whether the stored status lists the node as a batch member
   public NodeContext(
       ReconcileContext context,
       NodeView node,
@@ -71,8 +71,8 @@ public final class NodeContext {
     return facts;
   }
 
-  /// Whether what is made of the node depends on nothing but the view, the Jobs, the order and the
-  /// NodeWright itself.
+  /// Whether the node's plan depends only on its view, its Jobs, the order of NodeWrights and this
+  /// NodeWright, so that it can be cached.
   public boolean ordinary() {
     return !busy()
         && !context.refusedOn(name())
@@ -98,7 +98,7 @@ public final class NodeContext {
     return facts().record();
   }
 
-  /// Our Jobs there, of every NodeWright.
+  /// The Jobs of all NodeWrights on the node.
   public List<JobFacts> jobs() {
     return jobs;
   }
@@ -107,8 +107,8 @@ public final class NodeContext {
     return facts().ownJobs();
   }
 
-  /// Jobs on the node that are in progress, of every NodeWright, and own ones that will be: what a
-  /// pause suspended continues by itself.
+  /// The active Jobs of all NodeWrights on the node, plus this NodeWright's suspended ones, which
+  /// resume when its pause ends.
   public List<JobFacts> activeJobs() {
     return jobs().stream()
         .filter(
@@ -122,17 +122,18 @@ public final class NodeContext {
     return facts().packages().entries();
   }
 
-  /// The packages that this node works towards, by name.
+  /// The desired state of each package on this node, by name.
   public SortedMap<String, PackageSpec> packages() {
     return facts().packages().specs();
   }
 
-  /// What the host has of packages whose record was cleared, by name.
+  /// The saved copies from `managed_<nw>` for packages whose record was deleted, by name.
   public SortedMap<String, PackageRecord> cleared() {
     return facts().packages().cleared();
   }
 
-  /// By package, the config keys whose interrupts are owed although no record shows them.
+  /// By package, the changed config keys that still need an interrupt although no record lists
+  /// them.
   public SortedMap<String, List<String>> changedKeys() {
     return facts().packages().changedKeys();
   }
@@ -141,7 +142,8 @@ public final class NodeContext {
     return changedKeys().getOrDefault(spec.name(), List.of());
   }
 
-  /// Not among the shared facts, because it differs from node to node.
+  /// The annotation `rollout_<nw>`. It differs from node to node, so it is not among the shared
+  /// [#facts].
   public RolloutRecord rollout() {
     return node.record(context.name()).rollout().value();
   }
@@ -160,12 +162,12 @@ public final class NodeContext {
     return drain;
   }
 
-  /// What is done about the runtime-required taint.
+  /// What to do about the runtime-required taint.
   public TaintStep taintStep() {
     return facts().taintStep();
   }
 
-  /// Whether the host runs the spec, and has passed its health checks since.
+  /// Whether the host matches the spec and has passed its health checks.
   public boolean complete() {
     return facts().packages().complete() && !health().pending();
   }
@@ -174,23 +176,25 @@ public final class NodeContext {
     return NodeHealth.of(context, node);
   }
 
-  /// Whether no stage is left to run. In a deletion only uninstalls count.
+  /// Whether no stage is left to run. While the NodeWright is being deleted, only uninstalls count.
   public boolean stagesEnded() {
     return settled() || deletionFinished();
   }
 
-  /// Whether a deletion has nothing left to run here, whatever else is half done.
+  /// Whether the NodeWright is being deleted and has nothing left to run on this node, even if an
+  /// install is incomplete.
   public boolean deletionFinished() {
     return context.view().deleting() && !uninstallWork() && !unfinishedJob() && !busy();
   }
 
-  /// Whether nothing is left to run now. Health checks aside, such a node leaves its batch and is
-  /// uncordoned, although it is not complete while an edit is held.
+  /// Whether nothing is left to run with the config in the ConfigMaps. Health checks aside, such a
+  /// node leaves its batch and is uncordoned, although it is not complete while a `configMap` edit
+  /// is held back.
   public boolean settled() {
     return facts().packages().settled();
   }
 
-  /// Whether it is stored as a member.
+  /// Whether the stored status lists the node as a batch member.
   public boolean member() {
     return member;
   }
@@ -211,17 +215,16 @@ public final class NodeContext {
     return busy;
   }
 
-  /// A foreign object under the name of a Job or ConfigMap that the node still needs.
+  /// A name conflict for a Job or ConfigMap that the node still needs.
   public Optional<Refusal> nameTaken() {
     return facts().nameTaken();
   }
 
-  /// What a reboot of the node asks for.
   public Reboot reboot() {
     return new Reboot(this);
   }
 
-  /// Whether that Job may stay as it is.
+  /// Whether the Job still matches the spec and the node's records, and so is not deleted.
   public boolean keeps(JobFacts job) {
     return JobFate.of(job, context.view().uid(), entries(), packages(), context::template)
         instanceof JobFate.Keep;
@@ -231,7 +234,7 @@ public final class NodeContext {
     return facts().unfinishedJob();
   }
 
-  /// Whether the host has a package with uninstall enabled: all that a deletion has to do on a
+  /// Whether the host has a package with uninstall enabled. A deletion runs no other work on a
   /// node.
   public boolean uninstallWork() {
     return facts().packages().uninstallable();

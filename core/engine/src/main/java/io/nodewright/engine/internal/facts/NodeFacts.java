@@ -18,15 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// The facts derived from a node's record, taints and Jobs.
+/// The facts derived from a node's annotations, taints and Jobs.
 ///
-/// @param record of the NodeWright, as stored
-/// @param packages what the node has and has to run
-/// @param ownJobs the NodeWright's Jobs there
+/// @param record the NodeWright's stored annotations and labels
+/// @param ownJobs the NodeWright's Jobs on the node
 /// @param unfinishedJob whether any of them is unfinished
-/// @param untolerated taints that keep the NodeWright off the node
-/// @param nameTaken a foreign object under the name of a Job or ConfigMap that the node still needs
-/// @param taintStep what is done about the runtime-required taint
+/// @param untolerated the node's taints that the NodeWright does not tolerate
+/// @param nameTaken a name conflict for a Job or ConfigMap that the node still needs
+/// @param taintStep what to do about the runtime-required taint
 public record NodeFacts(
     NodeRecord record,
     NodePackages packages,
@@ -36,7 +35,6 @@ public record NodeFacts(
     Optional<Refusal> nameTaken,
     TaintStep taintStep) {
 
-  /// Reads a node.
   static NodeFacts of(NodeContext node) {
     ReconcileContext context = node.context();
     NodeView view = node.node();
@@ -84,8 +82,8 @@ public record NodeFacts(
     return false;
   }
 
-  /// Whether a package is in progress or erroring, in this version or in the one before: what
-  /// exempts a member from lifecycle taints.
+  /// Whether any version of a package is in progress or erroring. A batch member then tolerates the
+  /// not-ready and unreachable taints.
   private static boolean workBegun(
       ReconcileContext context, SortedMap<PackageRef, PackageRecord> entries) {
     for (PackageRecord entry : entries.values()) {
@@ -100,7 +98,7 @@ public record NodeFacts(
   private static Optional<Refusal> nameTaken(NodeContext node, NodePackages packages) {
     ReconcileContext context = node.context();
     if (!context.refusedOn(node.name())) {
-      return Optional.empty(); // nearly always
+      return Optional.empty();
     }
     return context.seen().refusals().values().stream()
         .filter(refusal -> refusal.kind() == Refusal.Kind.NAME_TAKEN)
@@ -109,7 +107,8 @@ public record NodeFacts(
         .findFirst();
   }
 
-  /// A package's own ConfigMap belongs to no node: those need it on which the package is not done.
+  /// Whether the node needs the object with this key. A package's ConfigMap has no node in its key,
+  /// and is needed wherever the package is not done.
   private static boolean needs(NodeContext node, JobKey key, NodePackages packages) {
     PackageSpec spec = packages.specs().get(key.ref().name());
     boolean wanted = spec != null && spec.ref().equals(key.ref());

@@ -15,16 +15,16 @@ import java.util.function.Predicate;
 /// The health checks that a NodeWright's work on one node has yet to pass. They are part of that
 /// work: the node is not complete, and stays in its batch.
 public final class NodeHealth {
-  /// How long a failing node keeps a deletion waiting, or other nodes cordoned. Checks often fail
+  /// How long a failing node may delay a deletion, or keep other nodes cordoned. Checks often fail
   /// for a few minutes after a reboot.
   public static final Duration PATIENCE = Duration.ofMinutes(10);
 
-  /// Ends a deletion's wait for checks that cannot run. Longer than a reboot.
+  /// How long a deletion waits for checks that have not run at all. Longer than a reboot takes.
   private static final Duration UNCHECKED = Duration.ofHours(1);
 
   private static final NodeHealth NONE = new NodeHealth(ByName.empty(), false, false);
 
-  /// By policy.
+  /// The checks that have yet to pass, by policy name.
   private final SortedMap<String, Verification> awaited;
 
   private final boolean soaking;
@@ -58,7 +58,7 @@ public final class NodeHealth {
     return new NodeHealth(awaited, soaking && !deleting && !node.ignored(), deleting);
   }
 
-  /// When a deletion stops waiting.
+  /// When a deletion stops waiting for these checks.
   private static Instant abandonedAt(Verification verification) {
     return switch (verification.state()) {
       case PENDING -> verification.since().plus(UNCHECKED);
@@ -86,7 +86,7 @@ public final class NodeHealth {
     return any(each -> each.terms().keepCordon());
   }
 
-  /// Whether the node's batch has to wait for a result.
+  /// Whether the node's batch has to wait for its checks or its soak.
   public boolean holdsBatch() {
     return pending() || soaking;
   }

@@ -16,16 +16,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/// What one node has of a NodeWright's packages, and what it has to run. All rules start from this,
-/// so none of them sees the records of earlier versions.
+/// The installed and desired state of a NodeWright's packages on one node. All rules start from
+/// this, so none of them sees the records of earlier versions.
 ///
-/// @param entries the current record of each package, which may have to be stored
-/// @param cleared by name, what the host has of packages whose record was cleared
-/// @param specs by name, what the node works towards: the delivered config, and for an uninstall
-///   the version that it has
-/// @param changedKeys by name, the config keys whose interrupts a cleared package owes
-/// @param settled whether nothing is left to run now; an edit may still be held
-/// @param complete whether the host runs the spec
+/// @param entries the current record of each package, which may differ from the stored one
+/// @param cleared by name, the saved copies for packages whose record was deleted
+/// @param specs by name, the desired state, with the ConfigMap's data and, for an uninstall, the
+///   installed version
+/// @param changedKeys by name, the changed config keys of a cleared package that still need an
+///   interrupt
+/// @param settled whether nothing is left to run now; a `configMap` edit may still be held back
+/// @param complete whether the host matches the spec
 public record NodePackages(
     SortedMap<PackageRef, PackageRecord> entries,
     SortedMap<String, PackageRecord> cleared,
@@ -113,7 +114,8 @@ public record NodePackages(
     return false;
   }
 
-  /// Clearing one version's record must not bring back the version before it.
+  /// Whether the record was deleted by a reset. The record of an older version must not become
+  /// current in its place.
   private static boolean wasCleared(
       PackageRecord kept,
       SortedMap<PackageRef, PackageRecord> stored,
@@ -124,8 +126,9 @@ public record NodePackages(
             .isEmpty();
   }
 
-  /// Completes a record that an earlier operator wrote. It reset all nodes with each edit, so the
-  /// node has the delivered config, and it kept the owed config interrupts in the status.
+  /// Fills in the config fields of a record from an older operator. That operator reset all nodes
+  /// on each edit, so the node has the ConfigMap's data, and it kept the pending config interrupts
+  /// in the status.
   private static PackageRecord adopt(
       PackageRecord entry,
       PackageSpec spec,

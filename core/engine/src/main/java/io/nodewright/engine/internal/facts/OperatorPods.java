@@ -21,7 +21,7 @@ final class OperatorPods {
         && pods.stream().anyMatch(pod -> pod.ofOperator() && !pod.finished() && !pod.terminating());
   }
 
-  /// `pods` without the operator's pods that stay on the node.
+  /// Removes the operator's own pods from `pods` if the drain leaves them on the node.
   static List<PodView> withoutStaying(NodeContext node, List<PodView> pods) {
     return pods.stream()
         .filter(pod -> !pod.ofOperator() || (!pod.staysOnCordoned() && leaves(node, pod)))

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a NodeWright asks of its nodes: the spec, and the config that its ConfigMaps deliver now.
+/// The desired state of a NodeWright's packages: the spec, and the data that its ConfigMaps have
+/// now.
 ///
 /// @param wanted the spec's packages, by name
-/// @param delivered the same with their ConfigMaps' data; `wanted` itself unless an edit is held
+/// @param delivered those packages with their ConfigMaps' data; the same instance as `wanted`
+///   unless an edit is held back
 /// @param configData the data of each package version that has a ConfigMap
-/// @param inheritedKeys changed config keys by package, which earlier operators kept only in the
+/// @param inheritedKeys changed config keys by package, which older operators kept only in the
 ///   status
 public record PackageTargets(
     SortedMap<String, PackageSpec> wanted,
@@ -43,7 +45,8 @@ public record PackageTargets(
     return new PackageTargets(wanted, delivered, data, inheritedKeys(view), view.deleting());
   }
 
-  /// Whether Jobs may mount the ConfigMap. That of an earlier version may have no owner.
+  /// Whether Jobs may mount the ConfigMap. The ConfigMap of an earlier package version may have
+  /// been orphaned.
   static boolean usable(ConfigMapView map, NodeWrightView view) {
     PackageSpec spec = view.spec().packages().get(map.ref().name());
     boolean earlier = spec == null || !spec.ref().equals(map.ref());
@@ -55,8 +58,7 @@ public record PackageTargets(
     return PackageProgress.uninstallRequested(spec, deleting);
   }
 
-  /// The package as a node has it, for an uninstall: with the version, image and config of that
-  /// time.
+  /// The package with the version, image and config that were installed, for an uninstall.
   PackageSpec asInstalled(PackageSpec spec, InstalledVersion version) {
     PackageSpec earlier = spec.at(version);
     SortedMap<String, String> data = configData.get(earlier.ref());

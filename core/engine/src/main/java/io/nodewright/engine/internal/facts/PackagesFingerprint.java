@@ -11,7 +11,7 @@ final class PackagesFingerprint {
 
   private PackagesFingerprint() {}
 
-  /// The fingerprint: 16 hexadecimal digits.
+  /// Returns 16 hexadecimal digits.
   static String of(Collection<PackageSpec> packages, String agentImage) {
     Fingerprint print = new Fingerprint();
     print.add(agentImage);

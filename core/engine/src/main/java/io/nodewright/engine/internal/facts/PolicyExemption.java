@@ -9,13 +9,13 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.util.List;
 import java.util.Optional;
 
-/// Which nodes MaintenancePolicies leave alone: those that are not yet in service. The
-/// runtime-required taint does not prove that, because it is also added to nodes that run pods.
+/// Exempts nodes that are not yet in service from MaintenancePolicies. The runtime-required taint
+/// alone does not prove that, because it is also added to nodes that run pods.
 public final class PolicyExemption {
   private PolicyExemption() {}
 
-  /// Whether the node is exempt if it runs no workloads. The control plane runs as static pods, so
-  /// its nodes never are.
+  /// Whether the node is exempt, provided that it runs no workloads. Control-plane nodes never are,
+  /// because the control plane runs as static pods.
   public static boolean candidate(NodeView node, EngineSettings settings) {
     return !node.taints().isEmpty()
         && !new RuntimeTaint(settings.runtimeRequiredTaint(), settings.legacyEnabled())
@@ -30,7 +30,7 @@ public final class PolicyExemption {
         && (DisruptiveWork.begun(node) || empty(node));
   }
 
-  /// Whether the answer depends on pods that have not been listed.
+  /// Whether the exemption depends on pods that have not been listed yet.
   public static boolean unknown(NodeContext node) {
     return candidate(node)
         && !node.rollout().drain().serving()

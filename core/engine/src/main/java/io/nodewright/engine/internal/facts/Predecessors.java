@@ -26,10 +26,10 @@ public final class Predecessors {
 
   private Predecessors() {}
 
-  /// The nodes that a NodeWright selects, and those on which it holds later ones back.
+  /// The nodes that a NodeWright selects, and those on which later NodeWrights must wait for it.
   public record Progress(NodeIndex index, BitSet inScope, BitSet incomplete) {}
 
-  /// The gate that earlier NodeWrights make for the NodeWright.
+  /// Determines on which nodes `self` must wait for earlier NodeWrights.
   public static OrderGate gate(
       FleetSnapshot seen, NodeWrightView self, Function<NodeWrightView, Progress> progress) {
     Place place = self.place();
@@ -47,8 +47,8 @@ public final class Predecessors {
     return new OrderGate(earlier);
   }
 
-  /// The same, and where the NodeWright holds others back. That depends on its record on the node
-  /// alone, so it is asked once for all nodes that look alike.
+  /// Finds the nodes on which `other` is incomplete. Its package records are evaluated once for all
+  /// nodes with the same signature.
   public static Progress progress(
       NodeWrightView other, PackageTargets targets, NodeIndex index, RuntimeGate runtimeGate) {
     // A new node that awaits its taint is incomplete too.
@@ -88,8 +88,9 @@ public final class Predecessors {
         other.spec().sequencing() == Sequencing.ALL ? notSeen(other, scope.index().nodes()) : "");
   }
 
-  /// A list of nodes that came back short opens no barrier: whether a node is gone is for the
-  /// other's own reconciles to find out, which look for it and drop it from the status.
+  /// A node that is in the other NodeWright's status but missing from the cache; empty if there is
+  /// none. An incomplete node list must not end the wait for `sequencing: all`, so the node counts
+  /// until that NodeWright confirms its deletion.
   private static String notSeen(NodeWrightView other, ByName<NodeView> nodes) {
     Cursor<NodeView> seen = nodes.cursor();
     for (String name : other.status().nodeBootIds().keySet()) {
@@ -100,8 +101,8 @@ public final class Predecessors {
     return "";
   }
 
-  /// Not complete there; one that is being deleted holds back only while it has uninstall work
-  /// there, or a record that cannot be read may hide some.
+  /// Whether later NodeWrights must wait for `other` on the node. If `other` is being deleted, they
+  /// wait only while it may have something to uninstall.
   private static boolean holdsBack(
       NodeWrightView other, PackageTargets targets, NodeRecord record) {
     if (other.deleting()) {

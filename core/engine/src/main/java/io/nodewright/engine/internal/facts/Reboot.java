@@ -22,15 +22,14 @@ public final class Reboot {
     this.node = node;
   }
 
-  /// Whether the node is to be reset now. A record that cannot be read waits for its repair first.
-  /// One that an uninstall has begun on waits for its end: a package that lost its record would
-  /// read as uninstalled, and its host would keep half of it. A deletion applies nothing again, so
-  /// nothing is reset for it.
+  /// Whether to reset the node now. The reset waits for an uninstall in progress, because a package
+  /// without a record would count as uninstalled while half of it remains on the host. A NodeWright
+  /// that is being deleted reapplies nothing, so it resets nothing.
   public boolean due() {
     return unhandled() && !node.context().view().deleting() && !uninstalling();
   }
 
-  /// Whether the reboot is through with: nothing more is to be done about it.
+  /// Whether nothing is left to do about a reboot, so that the new boot ID may be recorded.
   public boolean handled() {
     return !unhandled() || node.context().view().deleting() || (!uninstalling() && done());
   }
@@ -46,13 +45,13 @@ public final class Reboot {
             .anyMatch(job -> job.unfinished() && job.key().stage().isUninstall());
   }
 
-  /// Whether the node has another boot ID than the NodeWright handled last; a first sight is none.
+  /// Whether the node's boot ID differs from the last one that the NodeWright handled. The first ID
+  /// it sees is not a reboot.
   static boolean rebooted(NodeWrightView nodeWright, NodeView node) {
     String handled = handledBootId(nodeWright, node);
     return !handled.isEmpty() && !node.bootId().isEmpty() && !handled.equals(node.bootId());
   }
 
-  /// Whether nothing is left to reset.
   private boolean done() {
     return node.unreadable().isEmpty()
         && !waitsForTaint()
@@ -70,12 +69,14 @@ public final class Reboot {
     return node.ownJobs().stream().filter(job -> !job.deleting()).toList();
   }
 
-  /// Of an uninstall that nothing can bring to its end: the only trace of what the host still has.
+  /// Whether the node has the record of an uninstall that cannot finish. It is the only trace of
+  /// what remains on the host, so the reset keeps it.
   private boolean hasLeftOvers() {
     return node.entries().values().stream().anyMatch(PackageRecord::inUninstallCycle);
   }
 
-  /// Entries that are taken out of a record that stays for what is left over.
+  /// The package records to remove individually, when the state annotation is kept for an
+  /// unfinished uninstall.
   public List<PackageRef> toForget() {
     return hasLeftOvers()
         ? node.entries().values().stream()
@@ -85,8 +86,8 @@ public final class Reboot {
         : List.of();
   }
 
-  /// All keys of the NodeWright but its cordon and the mark of an own reboot, and its record where
-  /// something in it is left over.
+  /// The annotations and labels that the reset removes. It keeps the cordon and `rebooted_<nw>`,
+  /// and also the state annotation if that records an unfinished uninstall.
   public SortedSet<NodeEdit.Key> keys() {
     NodeRecord record = node.record();
     SortedSet<NodeEdit.Key> keys = new TreeSet<>();
@@ -107,7 +108,7 @@ public final class Reboot {
     }
   }
 
-  /// Earlier operators kept it only in the status.
+  /// The last boot ID that the NodeWright handled. Older operators kept it only in the status.
   public static String handledBootId(NodeWrightView nodeWright, NodeView node) {
     String recorded = node.record(nodeWright.name()).rollout().value().bootId();
     return recorded.isEmpty()

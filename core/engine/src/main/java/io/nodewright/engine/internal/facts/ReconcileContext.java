@@ -117,7 +117,6 @@ public final class ReconcileContext {
     return tolerance;
   }
 
-  /// The runtime-required taint, as all NodeWrights have it.
   public RuntimeGate runtimeGate() {
     return runtimeGate;
   }
@@ -147,25 +146,24 @@ public final class ReconcileContext {
     return false;
   }
 
-  /// Whether the node's ConfigMap is there and speaks of other packages, or another agent, than
-  /// now.
+  /// Whether the node's metadata ConfigMap exists but describes outdated packages or an outdated
+  /// agent image.
   public boolean metadataStale(String node) {
     return staleMetadata.contains(node);
   }
 
-  /// What a node-metadata ConfigMap that speaks of the packages of now carries.
+  /// The fingerprint of an up-to-date node-metadata ConfigMap.
   public String packagesFingerprint() {
     return packagesFingerprint;
   }
 
-  /// Whether a create of ours for that node was refused, or one for all nodes: a package's
-  /// ConfigMap.
+  /// Whether the API server has rejected a create that affects this node. The rejection of a
+  /// package's ConfigMap affects all nodes.
   boolean refusedOn(String node) {
     return refusedOn.contains(node) || refusedOn.contains("");
   }
 
-  /// Whether nothing in this reconcile may set one node apart from others: see
-  /// [NodeContext#ordinary].
+  /// Whether [NodeContext#ordinary] can be assumed for all nodes, which saves testing each one.
   public boolean ordinaryEverywhere() {
     return seen.busyNodes().isEmpty()
         && refusedOn.isEmpty()
@@ -190,7 +188,7 @@ public final class ReconcileContext {
     return Optional.ofNullable(seen.refusals().get(new JobKey(name(), ref, Stage.APPLY, "")));
   }
 
-  /// Whether the spec has the package at that very version.
+  /// Whether the spec has the package at exactly this version.
   public boolean wants(PackageRef ref) {
     PackageSpec spec = packages().get(ref.name());
     return spec != null && spec.ref().equals(ref);
@@ -200,69 +198,69 @@ public final class ReconcileContext {
     return PackageProgress.uninstallRequested(spec, view.deleting());
   }
 
-  /// Package ConfigMaps of ours, by package and version.
+  /// The NodeWright's package ConfigMaps, by package and version.
   public SortedMap<PackageRef, ConfigMapView> configMaps() {
     return configMaps;
   }
 
-  /// The package's ConfigMap when it is there, ours and not on its way out.
+  /// The package's ConfigMap; empty if it is missing, has another owner, or is being deleted.
   public Optional<ConfigMapView> configMap(PackageRef ref) {
     return Optional.ofNullable(configMaps.get(ref)).filter(map -> PackageTargets.usable(map, view));
   }
 
-  /// Keys that the package's ConfigMap delivers now; those of the spec where there is none yet.
+  /// The keys in the package's ConfigMap, or those in the spec if it has no ConfigMap yet.
   public SortedSet<String> deliveredKeys(PackageSpec spec) {
     return configMap(spec.ref())
         .map(map -> (SortedSet<String>) new TreeSet<>(map.data().keySet()))
         .orElseGet(() -> new TreeSet<>(spec.configMap().keySet()));
   }
 
-  /// Whether this is the first reconcile that publishes for the present generation.
+  /// Whether no status has been written for the current generation yet.
   public boolean firstOfGeneration() {
     return view.status().conditions().stream()
         .noneMatch(condition -> condition.observedGeneration() == view.generation());
   }
 
-  /// What the last decision told of and still stands.
+  /// The ongoing situations for which earlier reconciles have already emitted an event.
   public SortedMap<String, String> emittedBefore() {
     return seen.emittedEvents().getOrDefault(name(), Collections.emptySortedMap());
   }
 
-  /// Whether any package of the spec may ever owe an interrupt.
+  /// Whether any package in the spec declares an interrupt or a config interrupt.
   public boolean mayInterrupt() {
     return mayInterrupt;
   }
 
-  /// The template that this Job of a package has now. While the package's ConfigMap is not seen,
-  /// nothing says which other keys than its own the Job should have.
+  /// The template that the Job should have according to the spec. While the package's ConfigMap is
+  /// missing, the Job's own config keys are assumed to be correct.
   public JobTemplate template(JobFacts job, PackageSpec spec) {
     SortedSet<String> keys =
         configMap(spec.ref()).isPresent() ? deliveredKeys(spec) : job.template().configKeys();
     return JobTemplate.of(spec, job.key().stage(), settings().agentImage(), keys);
   }
 
-  /// Whether nothing continues anywhere for now: no stage begins, and the clock of a drain stands.
+  /// Whether the whole NodeWright is on hold, so that no stage starts and no drain times out.
   public boolean suspended() {
     return view.paused() || view.disabled() || heldByPolicy();
   }
 
-  /// Whether a policy is named and absent.
+  /// Whether the spec names a DeploymentPolicy that does not exist.
   public boolean policyMissing() {
     return !view.spec().deploymentPolicy().isEmpty() && policy().isEmpty();
   }
 
-  /// Whether all stands still for want of the policy: a deletion continues without it.
+  /// Whether the rollout waits for its missing DeploymentPolicy. A deletion continues without one.
   public boolean heldByPolicy() {
     return policyMissing() && !view.deleting();
   }
 
-  /// The named policy; empty when none is named or it is absent.
+  /// The DeploymentPolicy that the spec names; empty if it names none, or the policy does not
+  /// exist.
   public Optional<PolicyView> policy() {
     return Optional.ofNullable(seen.policies().get(view.spec().deploymentPolicy()));
   }
 
-  /// Why nothing new may start for this NodeWright as a whole, beside order; empty when work may
-  /// start.
+  /// The first problem that makes the spec invalid. No work starts while there is one.
   public Optional<String> specProblem() {
     if (!view.specProblems().isEmpty()) {
       return Optional.of(view.specProblems().getFirst());

@@ -9,21 +9,21 @@ import java.util.Map;
 /// would fail forever.
 public final class RecordSize {
 
-  /// The most characters that our records on one node may take.
+  /// The maximum total length of our annotations on one node, in characters.
   static final int MOST = 192 * 1024;
 
-  /// Records that an earlier operator wrote can exceed [#MOST] once they are copied.
+  /// The limit for writing `managed_<nw>`. It is higher, because an older operator's records can
+  /// exceed [#MOST] once they are copied there.
   private static final int MOST_WITH_COPIES = 224 * 1024;
 
   private static final int FIXED_PARTS = 160;
 
   private RecordSize() {}
 
-  /// How far the node's records would be past the bound with one more member; not positive when it
-  /// fits.
+  /// By how many characters the node's annotations would exceed the limit if `more` were added;
+  /// zero or negative if it fits.
   ///
-  /// @param node as stored
-  /// @param entries the record as it will be without that member
+  /// @param entries the package records after this reconcile, without `more`
   public static int excess(
       NodeContext node, Map<PackageRef, PackageRecord> entries, PackageRecord more) {
     int grown =

@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Decides about the runtime-required taint. It considers every NodeWright, so all reconciles
-/// agree.
+/// Decides when to add and remove the runtime-required taint. It considers every NodeWright, so all
+/// reconciles agree.
 public final class RuntimeGate {
 
   private static final TaintStep LEAVE = new TaintStep.Leave();
@@ -38,17 +38,16 @@ public final class RuntimeGate {
             .toList();
   }
 
-  /// The taint that is applied.
+  /// The taint that the operator adds.
   public Taint configured() {
     return taint.configured();
   }
 
-  /// Whether no NodeWright asks for the taint, so that it is left alone everywhere.
+  /// Whether no NodeWright has `runtimeRequired`.
   public boolean open() {
     return required.isEmpty();
   }
 
-  /// What is done about the node's taint now.
   public TaintStep step(NodeView node) {
     if (abandoned(node, _ -> true)) {
       return new TaintStep.Remove(List.of(configured()), false);
@@ -58,7 +57,7 @@ public final class RuntimeGate {
     }
     List<Taint> recognised = taint.recognised(node.taints());
     if (recognised.isEmpty() && !node.untouched() && !reapplyOnReboot) {
-      return LEAVE; // neither new nor gated: nobody has to be asked
+      return LEAVE; // fast path: the node is neither new nor tainted
     }
     List<GatingNodeWright> selecting = new ArrayList<>();
     for (NodeWrightView each : required) {
@@ -80,8 +79,8 @@ public final class RuntimeGate {
             .noneMatch(each -> each.spec().nodeSelector().matches(node.labels()));
   }
 
-  /// Whether the node is new and has to get the taint first: until then it is in no NodeWright's
-  /// scope, so that nothing is written there and it holds nobody back.
+  /// Whether the node is new and has yet to be tainted. Until then it is in no NodeWright's scope,
+  /// so nothing else is written to it.
   public boolean heldOut(NodeView node) {
     return node.untouched() && step(node) instanceof TaintStep.Apply;
   }

@@ -9,7 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The nodes that the NodeWright manages.
+/// The nodes in a NodeWright's scope: those that it selects and can work on.
 ///
 /// @param inScope their positions in `index`
 /// @param representatives for each of `nodes`, a node with identical facts, so that a scan of a
@@ -22,8 +22,8 @@ public record Scope(
     ByName<NodeContext> nodes,
     ByName<NodeContext> representatives,
     List<NodeView> outside) {
-  /// Which nodes a NodeWright selects, by place, not to be changed; new nodes that get their taint
-  /// first are nobody's.
+  /// The positions in `index` of the Linux nodes that the NodeWright selects, except new nodes that
+  /// have yet to be tainted.
   public static BitSet select(NodeWrightView nodeWright, NodeIndex index, RuntimeGate runtimeGate) {
     BitSet inScope = (BitSet) index.selected(nodeWright.spec().nodeSelector()).clone();
     inScope.and(index.linux());
@@ -38,7 +38,7 @@ public record Scope(
     return inScope;
   }
 
-  /// Which of those in scope a selector matches.
+  /// Matches label selectors against the nodes in scope.
   public Selection selection() {
     return selector -> index.selected(selector, inScope);
   }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// unchanged nodes.
 public final class NodeIndex {
 
-  /// So many looks that no node has any more are kept beside one for each node.
+  /// How many more signatures than nodes may accumulate before the index is rebuilt.
   private static final int SPARE_SIGNATURES = 1_000;
 
   private final FleetSnapshot seen;
@@ -36,7 +36,7 @@ public final class NodeIndex {
   private final BitSet linux = new BitSet();
   private @Nullable ByName<String> bootIds;
 
-  /// Places of the nodes that a selector matches.
+  /// The positions of the nodes that a selector matches.
   private record Selected(LabelSelector selector, BitSet nodes) {}
 
   private NodeIndex(FleetSnapshot seen, ByName<NodeView> nodes) {
@@ -48,7 +48,7 @@ public final class NodeIndex {
     }
   }
 
-  /// Of a snapshot, when nothing is known of any before.
+  /// Builds an index from scratch.
   public static NodeIndex of(FleetSnapshot seen) {
     NodeIndex index = new NodeIndex(seen, ByName.copyOf(seen.nodes()));
     for (String name : seen.nodeWrights().keySet()) {
@@ -61,7 +61,7 @@ public final class NodeIndex {
     return index;
   }
 
-  /// That of a later snapshot.
+  /// The index for a later snapshot, which reuses this one's entries where it can.
   public NodeIndex next(FleetSnapshot now) {
     if (isOf(now)) {
       return this;
@@ -82,12 +82,12 @@ public final class NodeIndex {
     return next;
   }
 
-  @SuppressWarnings("ReferenceEquality") // all reconciles over a snapshot have one roster
+  @SuppressWarnings("ReferenceEquality") // one snapshot instance needs only one index
   private boolean isOf(FleetSnapshot now) {
     return seen == now;
   }
 
-  /// The selectors that reconciles ask for, each once.
+  /// The distinct node selectors of all NodeWrights and compartments.
   private static List<LabelSelector> selectors(FleetSnapshot seen) {
     List<LabelSelector> all = new ArrayList<>();
     seen.nodeWrights().values().forEach(each -> add(all, each.spec().nodeSelector()));
@@ -109,12 +109,12 @@ public final class NodeIndex {
     return selected.stream().map(Selected::selector).toList();
   }
 
-  @SuppressWarnings("ReferenceEquality") // such a map cannot be modified
+  @SuppressWarnings("ReferenceEquality") // the maps are immutable, so identity is enough
   private boolean sameNodes(FleetSnapshot now) {
     return seen.nodes() == now.nodes() && seen.jobs() == now.jobs();
   }
 
-  /// Whether so many looks are of the past that all are forgotten.
+  /// Whether so many unused signatures have accumulated that the index should be rebuilt.
   private boolean worn() {
     for (NodeSignatures each : signatures.values()) {
       if (each.count() > nodes.size() + SPARE_SIGNATURES) {
@@ -124,7 +124,7 @@ public final class NodeIndex {
     return false;
   }
 
-  @SuppressWarnings("ReferenceEquality") // a view is known again by being the same object
+  @SuppressWarnings("ReferenceEquality") // views are immutable and shared, so identity is enough
   private void follow(NodeIndex before) {
     int old = 0;
     for (int place = 0; place < nodes.size(); place++) {
@@ -210,22 +210,21 @@ public final class NodeIndex {
     return known;
   }
 
-  /// The nodes, by name.
   public ByName<NodeView> nodes() {
     return nodes;
   }
 
-  /// Our Jobs on each node by its place, of every NodeWright.
+  /// The Jobs of all NodeWrights, by node position.
   public List<List<JobFacts>> jobs() {
     return jobs;
   }
 
-  /// Our Jobs of nodes that are not there, by node name.
+  /// The Jobs whose node is not in the snapshot, by node name.
   public SortedMap<String, List<JobFacts>> strayJobs() {
     return strayJobs;
   }
 
-  /// How the nodes look to a NodeWright of the snapshot.
+  /// The nodes' signatures for one NodeWright, which must be in the snapshot.
   public NodeSignatures signatures(String nodeWright) {
     NodeSignatures found = signatures.get(nodeWright);
     if (found == null) {
@@ -234,7 +233,8 @@ public final class NodeIndex {
     return found;
   }
 
-  /// Places of the nodes that a selector of the snapshot matches; not to be changed.
+  /// The positions of the nodes that a selector matches. It must be a selector from the snapshot,
+  /// and the caller must not modify the result.
   public BitSet selected(LabelSelector selector) {
     for (Selected each : selected) {
       if (each.selector().equals(selector)) {
@@ -244,11 +244,12 @@ public final class NodeIndex {
     throw new IllegalArgumentException("no selector " + selector + " in the snapshot");
   }
 
-  /// The same among some nodes alone, by the place that each has among these.
+  /// Like [#selected(LabelSelector)], but restricted to `among`, and with positions counted within
+  /// that subset.
   public BitSet selected(LabelSelector selector, BitSet among) {
     BitSet all = selected(selector);
     if (among.cardinality() == nodes.size()) {
-      return all; // nearly always
+      return all; // fast path: the subset is the whole cluster
     }
     BitSet found = new BitSet();
     int next = 0;
@@ -258,18 +259,18 @@ public final class NodeIndex {
     return found;
   }
 
-  /// Places of the Linux nodes; not to be changed.
+  /// The positions of the Linux nodes. The caller must not modify the result.
   public BitSet linux() {
     return linux;
   }
 
-  /// Whether any node is new.
+  /// Whether any node has none of our annotations.
   public boolean anyUntouched() {
     return !untouched.isEmpty();
   }
 
-  /// Whether something on the node itself sets it apart from others: a taint, a cordon, the label
-  /// that has it ignored.
+  /// Whether the node has state that its signature does not cover, such as a taint, a cordon or the
+  /// ignore label, and so cannot share a plan.
   public boolean apart(int place) {
     return apart.get(place);
   }

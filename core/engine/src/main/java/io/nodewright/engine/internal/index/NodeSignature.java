@@ -8,14 +8,13 @@ import io.nodewright.engine.snapshot.NodeView.NodeConditions;
 /// The part of a node's stored state that planning depends on, shared by all nodes with equal
 /// state.
 ///
-/// @param number of the look among those of its NodeWright, from 0
-/// @param record of the first node that was seen with it
-/// @param conditions of the same node; when they changed is not compared
+/// @param number identifies the signature among those of its NodeWright, from 0
+/// @param record taken from the first node with this signature
+/// @param conditions taken from the same node; transition times are not compared
 public record NodeSignature(int number, NodeRecord record, NodeConditions conditions) {
 
-  /// Whether such a node looks like this. Equal texts were read to equal records, and mostly to the
-  /// same one.
-  @SuppressWarnings("ReferenceEquality") // one that is another object is compared
+  /// Whether a node with this record and these conditions has this signature.
+  @SuppressWarnings("ReferenceEquality") // identity is only a fast path
   public boolean of(NodeRecord other, NodeConditions its) {
     return conditions.present() == its.present()
         && conditions.notReady() == its.notReady()
@@ -40,7 +39,8 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
             == other.rollout().value().bootId().isEmpty();
   }
 
-  /// Whether the node's record can be read and tells of no cordon, drain or reboot.
+  /// Whether the state annotation is readable and no cordon, drain or reboot is recorded, so that
+  /// nodes with this signature can share a plan.
   public boolean ordinary() {
     return record.state() instanceof NodeState.Known
         && !record.cordons()

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The signature of each node for one NodeWright, by node index.
+/// The signature of each node for one NodeWright, by the node's position in the [NodeIndex].
 public final class NodeSignatures {
 
   private final NodeSignature[] byPlace;
@@ -18,9 +18,7 @@ public final class NodeSignatures {
   private int count;
   private @Nullable NodeSignature last;
 
-  /// Looks of nobody yet.
-  ///
-  /// @param size how many nodes there are
+  /// @param size the number of nodes
   NodeSignatures(int size) {
     this(size, new TreeMap<>(), 0);
   }
@@ -31,17 +29,17 @@ public final class NodeSignatures {
     this.count = count;
   }
 
-  /// Looks of nobody yet, for the next snapshot: a look that is known keeps its number.
+  /// An empty table for the next snapshot, in which known signatures keep their numbers.
   public NodeSignatures next(int size) {
     return new NodeSignatures(size, byText, count);
   }
 
-  /// Takes over how a node looked that was at another place before.
+  /// Copies the signature of an unchanged node from its position in the previous table.
   public void keep(int place, NodeSignatures before, int old) {
     byPlace[place] = before.byPlace[old];
   }
 
-  /// Looks at what a node carries.
+  /// Computes the signature of a new or changed node.
   void see(int place, @Nullable NodeRecord record, @Nullable NodeConditions conditions) {
     byPlace[place] =
         signature(
@@ -67,22 +65,21 @@ public final class NodeSignatures {
     return found;
   }
 
-  /// Notes that a Job of the NodeWright is on the node at that place.
+  /// Records that the NodeWright has a Job on the node.
   void worksAt(int place) {
     withJob.set(place);
   }
 
-  /// Whether a Job of the NodeWright is there.
+  /// Whether the NodeWright has a Job on the node.
   public boolean anyJob(int place) {
     return withJob.get(place);
   }
 
-  /// How the node at that place looks.
   public NodeSignature at(int place) {
     return byPlace[place];
   }
 
-  /// How many looks are known; their numbers are below it.
+  /// The number of distinct signatures so far. Every signature's number is lower.
   public int count() {
     return count;
   }

@@ -14,14 +14,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
-/// Lets control-plane nodes go one at a time, or etcd could lose its quorum. It counts all of them,
-/// whichever policy selects them. Somebody else's cordon stops no static pod, and does not count.
+/// Disrupts control-plane nodes one at a time, so that etcd keeps its quorum. It counts all of
+/// them, whichever policy selects them. Someone else's cordon stops no static pod, so it does not
+/// count.
 final class ControlPlaneLimit {
   private final SortedMap<String, Use> uses = new TreeMap<>();
 
   /// How far a node is out of service, in ascending order.
   private enum Use {
-    /// Ready, but not yet verified.
+    /// The work has ended, but the node's health is not verified yet.
     RETURNED,
     /// About to be cordoned.
     CLAIMED,
@@ -37,7 +38,7 @@ final class ControlPlaneLimit {
     }
   }
 
-  /// What the Node shows by itself, which covers nodes that no policy selects.
+  /// The level according to the Node object alone, which also covers nodes that no policy selects.
   private static Optional<Use> use(NodeView node) {
     if (Unavailability.of(node).filter(why -> why != Unavailability.CORDONED).isPresent()) {
       return Optional.of(Use.DOWN);
@@ -72,8 +73,8 @@ final class ControlPlaneLimit {
     }
   }
 
-  /// The nodes that keep this one from starting. A node that is down itself costs no further vote,
-  /// and two unhealthy ones must not block each other's fix.
+  /// The other control-plane nodes that keep this one from starting. A node that is already down
+  /// costs no further etcd member, and two unhealthy nodes must not block each other's fix.
   List<String> blockers(NodeView node) {
     if (uses.isEmpty() || !ControlPlane.isMember(node.labels()) || !node.ready()) {
       return List.of();
@@ -88,7 +89,8 @@ final class ControlPlaneLimit {
                 switch (other.getValue()) {
                   case RETURNED -> !cordoned && !unhealthy;
                   case CLAIMED -> !cordoned;
-                  // Both may have been cordoned before there was a policy.
+                  // Both nodes may have been cordoned before there was a policy, so the name breaks
+                  // the tie.
                   case DRAINING -> !cordoned || other.getKey().compareTo(node.name()) < 0;
                   case DOWN -> true;
                 })

@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Lets other nodes go before one whose drain outlasted a maintenance window, so that a node that
-/// cannot be drained does not take every window.
+/// Postpones a node whose drain outlasted a maintenance window until the other nodes have had their
+/// turn, so that a node that cannot be drained does not take every window.
 public final class DrainTurnCheck implements AdmissionCheck {
   private final SortedMap<String, Admission> holds = new TreeMap<>();
 

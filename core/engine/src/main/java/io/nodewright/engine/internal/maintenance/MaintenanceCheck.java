@@ -110,7 +110,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
         held.reason() == Reason.MAINTENANCE_WINDOW ? WINDOW_CLOSED : QUEUED);
   }
 
-  /// Requests slots for the running members that need nothing else to be cordoned.
+  /// Requests slots for the running batch members that wait for nothing else before their cordon.
   @Override
   public void request(Batches batches, Requests requests) {
     batches
@@ -128,7 +128,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
             && (view.unschedulable()
                 || ledgers.stream()
                     .allMatch(each -> !each.selects(view) || each.slot(view.name()).isPresent()));
-    // A node that somebody returned to service has to be drained again, within a window.
+    // A node that someone has uncordoned must be drained again, within a window.
     if (begun(node)) {
       return Admission.OPEN;
     }
@@ -160,7 +160,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return DisruptiveWork.begun(node) || (node.node().unschedulable() && remembersStart(node));
   }
 
-  /// Earlier operators recorded the start only in the slot.
+  /// Older operators recorded the start of the work only in the slot.
   private static boolean remembersStart(NodeContext node) {
     return node.context().seen().maintenancePolicies().values().stream()
         .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
@@ -173,12 +173,13 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return !node.settled() && RolloutNodes.idle(node) && Holds.of(node, earlier).isOpen();
   }
 
-  /// Whether a result of [#evaluate] is more than the wait for a slot to be stored.
+  /// Whether the policy holds the node for a reason other than a slot that is not stored yet.
   private static boolean obstructs(Admission result) {
     return result instanceof Held held && held.reason() != Reason.MAINTENANCE_SLOT;
   }
 
-  /// The allocator applies this check's holds too, so they do not keep a node from asking.
+  /// Whether the node should request a slot. This check's own holds do not prevent that, because
+  /// the allocator enforces them too.
   private boolean wantsSlot(NodeContext node, Holds holds) {
     boolean onlyHeldHere = holds.all().stream().allMatch(check(node)::equals);
     return onlyHeldHere

@@ -39,8 +39,9 @@ public record NewNodePods(Scope scope) implements AdmissionCheck {
         && !PolicyExemption.policies(node).isEmpty();
   }
 
-  /// The nodes to watch: batch members that seem new, then some of the rest. A node that was in
-  /// service comes last, and is watched only to notice that its pods have finished.
+  /// Requests pod watches for the batch members that appear to be new, then for a limited number of
+  /// the other nodes. A node that was in service comes last, and is watched only to notice that its
+  /// pods have finished.
   @Override
   public void request(Batches batches, Requests requests) {
     List<NodeContext> waiting = new ArrayList<>();

@@ -33,7 +33,7 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         since,
         failure,
         stored.reboot(),
-        // An invalid spec may have lost its terms.
+        // An invalid spec may have lost fields, so keep the stored terms.
         policy.problems().isEmpty() ? Verification.Terms.of(policy.spec()) : stored.terms());
   }
 
@@ -43,7 +43,8 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         && !now.isBefore(verification.since().plus(policy.spec().soak()));
   }
 
-  /// Earlier operators kept this only in the slot, and the annotation is removed before the slot.
+  /// Rebuilds a verification from the slot. Older operators kept it only there, and the node's
+  /// annotation is removed before its slot.
   private Verification fromSlot(MaintenanceSlot slot) {
     State state =
         switch (slot.phase()) {

@@ -6,20 +6,21 @@ import io.nodewright.engine.internal.scheduling.RolloutNodes;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
 
-/// Decides about a node under a MaintenancePolicy that an earlier NodeWright holds back only
-/// because of other nodes or of a health check. That NodeWright may need this node's slot, so
-/// keeping the slot while waiting could deadlock: work that has begun finishes, and a mere cordon
-/// is released.
+/// Prevents a deadlock between NodeWright ordering and MaintenancePolicy slots. A node may wait for
+/// an earlier NodeWright only because of other nodes or a health check, while that NodeWright needs
+/// this node's slot. So work that has begun may finish, and a node that is merely cordoned is
+/// uncordoned.
 public final class OrderBypass {
   private OrderBypass() {}
 
-  /// Whether the node's work continues. Its health checks are part of it, and so is their fix.
+  /// Whether the node's work continues despite the earlier NodeWright. That includes fixing a
+  /// failed health check.
   public static boolean passes(NodeContext node) {
     boolean begun = node.health().unhealthy() || (usesBudget(node) && MaintenanceCheck.begun(node));
     return begun && earlierFinishedHere(node);
   }
 
-  /// Whether a node that the order holds gives up its cordon.
+  /// Whether the node is uncordoned while it waits for the earlier NodeWright.
   public static boolean releases(NodeContext node) {
     return node.record().cordons()
         && !MaintenanceCheck.begun(node)
@@ -27,7 +28,8 @@ public final class OrderBypass {
         && earlierFinishedHere(node);
   }
 
-  /// A cordoned node is unavailable even without a slot, as an exempt one is.
+  /// Whether the node counts against a policy's budget. A cordoned node that the policy selects
+  /// does so even without a slot.
   private static boolean usesBudget(NodeContext node) {
     return node.context().seen().maintenancePolicies().values().stream()
         .anyMatch(

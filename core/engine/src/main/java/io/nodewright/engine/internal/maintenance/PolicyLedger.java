@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// One MaintenancePolicy's accounts at one time. The admission check and the allocator both ask it
-/// whether a node may be disrupted, so they cannot disagree.
+/// One MaintenancePolicy's slots and limits at one point in time. The admission check and the
+/// allocator both ask it whether a node may be disrupted, so they cannot disagree.
 final class PolicyLedger {
   private final MaintenancePolicyView policy;
   private final FleetSnapshot seen;
@@ -32,7 +32,7 @@ final class PolicyLedger {
   private final SortedSet<String> unavailable = new TreeSet<>();
   private final SortedSet<String> domains = new TreeSet<>();
 
-  /// Thousands of nodes share each message.
+  /// Cached, because thousands of nodes share each message.
   private final SortedMap<Reason, Held> holds = new TreeMap<>();
 
   private int selected;
@@ -69,7 +69,8 @@ final class PolicyLedger {
         });
   }
 
-  /// Whether a disruption costs no further capacity. A departing node may still be serving.
+  /// Whether disrupting the node costs no further capacity. A node that is being removed does not
+  /// qualify, because it may still be serving.
   static boolean outOfService(NodeView node) {
     return node.unschedulable() || !node.ready();
   }
@@ -116,7 +117,7 @@ final class PolicyLedger {
     return !window.open() && !overridden();
   }
 
-  /// When a window or the override next changes the answers.
+  /// When a window next opens or closes, or the override expires.
   Instant validUntil() {
     Instant expiry = policy.override().until();
     return overridden() && expiry.isBefore(window.until()) ? expiry : window.until();
@@ -125,7 +126,7 @@ final class PolicyLedger {
   /// Why a disruption of the node may not start, whether or not it has a slot.
   Optional<Reason> obstacle(NodeView node) {
     return obstacleForAll()
-        // An alert may be about this very node, and must not hold its fix.
+        // A firing alert may be about this very node, and must not block its fix.
         .filter(reason -> reason != Reason.MAINTENANCE_HEALTH || !failing(node))
         .or(() -> exceededLimit(node))
         .or(() -> quorum(node));
@@ -221,10 +222,10 @@ final class PolicyLedger {
     return new PolicyMessages(policy, seen, usage(), healthFailure, window.until());
   }
 
-  /// The accounts as they stand.
+  /// The current use of the policy's budget.
   ///
   /// @param withTopologyKey how many selected nodes have the topology label
-  /// @param full whether `maxUnavailable` or the number of slots holds the next node
+  /// @param full whether `maxUnavailable` or the limit on slots has been reached
   record Usage(
       SortedMap<String, MaintenanceSlot> slots,
       SortedSet<String> unavailable,

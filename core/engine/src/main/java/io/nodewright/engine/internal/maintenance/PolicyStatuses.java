@@ -11,7 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// Derives a MaintenancePolicy's status from its accounts.
+/// Derives a MaintenancePolicy's status from its [PolicyLedger].
 final class PolicyStatuses {
 
   private PolicyStatuses() {}

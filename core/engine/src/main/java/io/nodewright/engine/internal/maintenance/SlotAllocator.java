@@ -84,7 +84,7 @@ public final class SlotAllocator {
     next.ifPresentOrElse(each -> all.put(policy, each), () -> all.remove(policy));
   }
 
-  /// Serves the requests, and revokes the claims that nobody wants.
+  /// Grants the requested slots, and revokes the claims that are no longer requested.
   ///
   /// @param wanted the nodes that wait for a slot, by NodeWright
   public Allocation run(Map<String, List<String>> wanted) {
@@ -128,7 +128,8 @@ public final class SlotAllocator {
     return byPolicies.values();
   }
 
-  /// A node whose drain outlasted a window goes after those of all NodeWrights.
+  /// When a closing window last suspended the node's drain. Such a node is served after the other
+  /// nodes of all NodeWrights.
   private static Instant suspended(NodeView node, String nodeWright) {
     return node.record(nodeWright).rollout().value().drain().suspended();
   }
@@ -154,7 +155,8 @@ public final class SlotAllocator {
     }
   }
 
-  /// A claim is never kept while its node waits for something else, which rules out deadlock.
+  /// Revokes the claims that were not granted again. A node never keeps one while it waits for
+  /// something else, which rules out deadlock.
   private void revokeUnused(PolicyLedger ledger) {
     for (NodeView node : ledger.claimed()) {
       MaintenanceSlot slot = ledger.slot(node.name()).orElseThrow();

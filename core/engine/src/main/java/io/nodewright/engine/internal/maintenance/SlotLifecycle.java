@@ -19,12 +19,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Advances one policy's slots from what the nodes show, so that no missed event can leak one.
+/// Advances one policy's slots from the observed state of the nodes, so that a missed event cannot
+/// leak a slot.
 final class SlotLifecycle {
-  /// Longer than a cordon request can be in flight, including one from a deposed leader.
+  /// How long a revoked slot still counts. Longer than a cordon request can be in flight, including
+  /// one from a former leader.
   private static final Duration REVOCATION = Duration.ofSeconds(30);
 
-  /// Covers the reboot of a large server, for which a cloud controller may delete the Node.
+  /// How long a deleted Node keeps its slot. Covers the reboot of a large server, during which a
+  /// cloud controller may delete the Node.
   private static final Duration ABSENCE = Duration.ofMinutes(15);
 
   private final MaintenancePolicyView policy;
@@ -74,7 +77,8 @@ final class SlotLifecycle {
     if (node == null) {
       return absent(slot);
     }
-    // A discovered label can vanish during a reboot, so deselection frees no slot.
+    // A node that the policy no longer selects keeps its slot, because a label from hardware
+    // discovery can vanish during a reboot.
     return node.ignored() ? Optional.empty() : advance(node, slot).map(next -> located(next, node));
   }
 
@@ -103,12 +107,13 @@ final class SlotLifecycle {
             inUse(user.get(), claim(user.get().context().name(), unverified(node), now)));
       }
     }
-    // A leftover cordon annotation would count the slot as permission to cordon again.
+    // Not while a cordon annotation is left over: its NodeWright would take the slot as permission
+    // to cordon again.
     if (unverified(node) && user(node).isEmpty()) {
       String nodeWright = node.records().isEmpty() ? "" : node.records().firstKey();
       return Optional.of(revoke(claim(nodeWright, true, now), now));
     }
-    // A cordon for a slot in the lost status may be in flight.
+    // If the status was lost, a cordon for one of its slots may still be in flight.
     String writer = seen.busyNodes().get(node.name());
     return writer == null || !policy.status().conditions().isEmpty() || !governs(node)
         ? Optional.empty()
@@ -196,7 +201,8 @@ final class SlotLifecycle {
     if (!kept.equals(Optional.ofNullable(node.verifications().get(policy.name())))) {
       changes.put(node.name(), kept);
     }
-    // The slot outlasts the annotation, or the annotation would be taken for that of a lost slot.
+    // Keep the slot until the annotation is removed. Otherwise the annotation would look like a
+    // lost slot, and recreate it.
     return kept.isEmpty() && !unverified(node)
         ? Optional.empty()
         : Optional.of(
@@ -208,8 +214,8 @@ final class SlotLifecycle {
                 next.failure()));
   }
 
-  /// An override does not waive the checks under a cordon that cannot be lifted now. Otherwise the
-  /// node would return unchecked after the override has ended.
+  /// Whether an override waives the node's checks. It does not while the cordon cannot be lifted,
+  /// because the node would return unchecked after the override has ended.
   private boolean waived(NodeView node) {
     return policy.override().activeAt(now)
         && node.records().keySet().stream()

@@ -87,8 +87,8 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
         .orElse(Admission.OPEN);
   }
 
-  /// Whether a node that this check holds in mid-drain gives up its cordon: the failure is not a
-  /// passing one, or its fix may need the budget.
+  /// Whether a node that this check holds in mid-drain is uncordoned. It is if the failure has
+  /// lasted too long to be transient, or if its fix may need the budget.
   private static boolean releases(NodeContext node) {
     ReconcileContext context = node.context();
     return node.record().cordons()

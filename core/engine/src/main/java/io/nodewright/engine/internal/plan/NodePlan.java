@@ -12,18 +12,19 @@ import java.util.SortedMap;
 
 /// The actions for one node, and its resulting status.
 ///
-/// @param actions what is done; empty when nothing is
-/// @param status the node's status by what is stored: the resource says nothing of a node that a
-///   write has yet to make true
-/// @param complete whether the host runs the spec, by what is stored
-/// @param settled whether nothing is left to run now, by what is stored
-/// @param published the record as it is copied to the status
-/// @param started stages that begin
-/// @param verdicts of the node and its packages
-/// @param podsWanted whether the node's pods have to be watched
-/// @param emittedEvents what was reported and stands
-/// @param plain whether the conditions of the NodeWright have nothing to tell of the node
-/// @param changesAt when the plan may change by time alone; [Instant#MAX] when it does not
+/// @param actions empty if there is nothing to do
+/// @param status based on the stored records, so that it never reports a write that has yet to
+///   succeed
+/// @param complete whether the host matches the spec, according to the stored records
+/// @param settled whether nothing is left to run now, according to the stored records
+/// @param published the package records to copy to `status.nodeState`
+/// @param started the stages that start in this reconcile
+/// @param verdicts the wait reasons of the node and its packages
+/// @param podsWanted whether the node's pods must be watched
+/// @param emittedEvents the ongoing situations for which an event was emitted
+/// @param plain whether the node adds nothing to the NodeWright's conditions and depends on no
+///   pods, so that the plan can be cached
+/// @param changesAt when time alone can change the plan; [Instant#MAX] for never
 public record NodePlan(
     Optional<NodeActions> actions,
     Status status,

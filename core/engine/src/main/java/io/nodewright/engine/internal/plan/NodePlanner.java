@@ -54,11 +54,11 @@ public final class NodePlanner {
     this.work = new NodeWork(node);
   }
 
-  /// How far the node is once this reconcile's patch is stored.
+  /// The node's progress once this reconcile's patch is stored.
   ///
-  /// @param settled nothing is left to run now
-  /// @param delivered the host also has the spec's config
-  /// @param complete it has also passed its health checks
+  /// @param settled whether nothing is left to run now
+  /// @param delivered whether the host also has the spec's config
+  /// @param complete whether it has also passed its health checks
   private record Progress(boolean settled, boolean delivered, boolean complete, Status status) {}
 
   public static NodePlan plan(NodeContext node, NodeAdmission slot, SharedState shared) {
@@ -71,7 +71,7 @@ public final class NodePlanner {
     }
     List<StageJob> started = node.busy() ? reportOnly(shared) : applyRules(shared);
     Progress progress = progress();
-    // A reset node has no status until its reboot is recorded.
+    // A node that is being reset has no status until its new boot ID is recorded.
     boolean reset = node.reboot().due() && node.unreadable().isEmpty();
     if (!reset) {
       release(progress.settled());
@@ -125,8 +125,9 @@ public final class NodePlanner {
         : slot.holds().waitReason(node);
   }
 
-  /// Nothing is created on a node with a name conflict, so only a read can show that it has ended.
-  /// A package's ConfigMap belongs to no node, and its create is retried anyway.
+  /// Polls a name conflict. Nothing is created on such a node, so only a read can show that the
+  /// conflict has ended. A package's ConfigMap needs no polling, because its create is retried
+  /// anyway.
   private void checkNameConflict() {
     node.nameTaken()
         .filter(refusal -> !refusal.key().node().isEmpty())
@@ -154,7 +155,7 @@ public final class NodePlanner {
         new NodeState.Known(work.entries()), packages, node.context().view().deleting(), Map.of());
   }
 
-  /// Returns the node to service if its work is over, or cannot begin for now.
+  /// Returns the node to service if its work has ended, or cannot begin for now.
   private void release(boolean settled) {
     boolean over =
         settled
@@ -226,7 +227,8 @@ public final class NodePlanner {
         work.retryAt().isBefore(changesAt) ? work.retryAt() : changesAt);
   }
 
-  /// The watch stays open between stages, because reopening it takes a list and a TLS handshake.
+  /// The pod watch stays open between stages, because reopening it takes a list and a TLS
+  /// handshake.
   private boolean podsWanted() {
     return node.drain().needed() || (node.record().cordons() && !node.settled());
   }
@@ -241,7 +243,8 @@ public final class NodePlanner {
         && node.entries().values().stream().noneMatch(PackageRecord::inUninstallCycle);
   }
 
-  /// Before its turn, a schedulable node's pods matter only if some are protected.
+  /// Whether the plan depends on the node's pods. Until a schedulable node may run, only protected
+  /// pods matter.
   private boolean dependsOnPods() {
     if (!node.settled()
         && PolicyExemption.candidate(node)

@@ -25,7 +25,7 @@ public final class RequeueAfter {
 
   private RequeueAfter() {}
 
-  /// The deadline of a whole decision.
+  /// The earliest time at which the decision for the whole NodeWright can change.
   public static Instant at(Scope scope, NodePlans plans, boolean poll, boolean throttled) {
     ReconcileContext context = scope.context();
     Instant now = context.now();
@@ -55,7 +55,7 @@ public final class RequeueAfter {
     return next.at;
   }
 
-  /// When what is seen on a node may mean something else by time alone; [Instant#MAX] when never.
+  /// When time alone can change the node's plan; [Instant#MAX] for never.
   static Instant changesAt(NodeContext node, NodeAdmission slot) {
     Earliest next = new Earliest(node.context().now(), Instant.MAX);
     next.orAt(slot.holds().until());
@@ -65,7 +65,7 @@ public final class RequeueAfter {
     return next.at;
   }
 
-  /// When what the Jobs of a node tell may change by time alone.
+  /// Adds the deadlines of the node's Jobs.
   private static void jobs(NodeContext node, Earliest next) {
     for (JobFacts job : node.ownJobs()) {
       if (job.unfinished()) {
@@ -80,7 +80,7 @@ public final class RequeueAfter {
     }
   }
 
-  /// When a drain may continue, or is over, by time alone.
+  /// Adds the timeouts and retry times of the node's drain.
   private static void drain(NodeContext node, Earliest next) {
     if (!node.drain().needed() || !(node.drain().step() instanceof QuietStep.Drains(var drain))) {
       return;
@@ -99,7 +99,7 @@ public final class RequeueAfter {
     }
   }
 
-  /// The earliest of the times to come.
+  /// Tracks the earliest of a set of future times.
   private static final class Earliest {
     private final Instant now;
     private Instant at;

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 
 /// Renders batches as compartment statuses and events.
 record BatchReport(ReconcileContext context, Batches batches) {
-  /// Status of each compartment.
+  /// The status of each compartment, by name.
   SortedMap<String, CompartmentStatus> published(Membership membership, ByName<NodePlan> plans) {
     if (context.heldByPolicy()) {
       return standing(membership);
@@ -115,7 +115,6 @@ record BatchReport(ReconcileContext context, Batches batches) {
         .formatted(compartment, failedBatches, failedNodes, population);
   }
 
-  /// Events of the batches.
   List<Action> events() {
     List<Action> events = new ArrayList<>();
     for (BatchNews news : batches.step().events()) {

@@ -36,7 +36,7 @@ final class ConditionReport {
   private final Scope scope;
   private final List<PlannedNode> notable = new ArrayList<>();
 
-  /// @param planned nodes that were planned by themselves: of others there is nothing to tell
+  /// @param planned the nodes that were planned individually; the others affect no condition
   ConditionReport(ReconcileContext context, Scope scope, List<PlannedNode> planned) {
     this.context = context;
     this.scope = scope;
@@ -47,14 +47,13 @@ final class ConditionReport {
     }
   }
 
-  /// All of them.
+  /// Builds the conditions.
   ///
-  /// @param status the roll-up
-  /// @param statuses status of each node
-  /// @param complete nodes on which every package is complete
-  /// @param applied the message of the latest stage start; empty when none began in this reconcile
-  /// @param rolloutStopped the message of `RolloutStopped`; empty when no compartment is stopped
-  /// @param deletionBlocked reason and message while the deletion is held
+  /// @param status the NodeWright's overall status
+  /// @param statuses the status of each node
+  /// @param complete the nodes on which every package is complete
+  /// @param applied the message for the latest stage start; empty if none started in this reconcile
+  /// @param rolloutStopped the message of `RolloutStopped`; empty if no compartment is stopped
   Conditions all(
       Status status,
       ByName<Status> statuses,
@@ -138,7 +137,8 @@ final class ConditionReport {
     SortedMap<String, List<DrainBlocker>> blockers = new TreeMap<>();
     for (PlannedNode each : notable) {
       NodeContext node = each.node();
-      // The blockers of a held node go stale. With unreadable state they are all that is known.
+      // The recorded blockers of a held node may be stale. If its state is unreadable, they are
+      // reported anyway, because nothing newer is known.
       boolean current =
           each.holds().isOpen()
               || each.holds().has(Reason.STATE_UNREADABLE)

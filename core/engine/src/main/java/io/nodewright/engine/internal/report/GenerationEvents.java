@@ -23,7 +23,7 @@ final class GenerationEvents {
     this.gates = gates;
   }
 
-  /// The events; none when the generation was reported before.
+  /// Empty if the events for this generation were already emitted.
   List<Action> events() {
     List<Action> events = new ArrayList<>();
     if (!context.firstOfGeneration()) {

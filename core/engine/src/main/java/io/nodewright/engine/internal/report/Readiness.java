@@ -14,13 +14,14 @@ import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.Optional;
 
-/// Decides what tools that wait for a NodeWright are reported: done, in progress or stalled.
+/// Decides what kstatus and other tools that wait for a NodeWright see: done, in progress or
+/// stalled.
 final class Readiness {
   private final ReconcileContext context;
   private final Scope scope;
   private final ConfigGates gates;
 
-  /// Why the rollout cannot finish without a person.
+  /// Why the rollout cannot finish without intervention.
   record Stall(String reason, String message) {}
 
   Readiness(ReconcileContext context, Scope scope, ConfigGates gates) {
@@ -29,7 +30,7 @@ final class Readiness {
     this.gates = gates;
   }
 
-  /// Corrects the roll-up for pending work that the nodes' records do not show yet.
+  /// Corrects the overall status for pending work that the nodes' records do not show yet.
   Status status(Status rollUp) {
     if (rollUp != Status.COMPLETE) {
       return rollUp;
@@ -59,7 +60,8 @@ final class Readiness {
                     .findFirst());
   }
 
-  /// Empty while any node can make progress, and for a deliberate hold such as a pause.
+  /// Why the rollout is stalled. Empty while any node can make progress, and for a deliberate hold
+  /// such as a pause.
   ///
   /// @param stopped the message of `RolloutStopped`; empty if no compartment is stopped
   /// @param held the message of `NodesHeld`; empty if no node is held
@@ -90,7 +92,8 @@ final class Readiness {
   }
 
   /// The last generation that completed, or 0 to omit the field. kstatus ignores `Stalled` while
-  /// the field names an older generation, and naming the current one would claim pending work.
+  /// the field names an older generation, and naming the current one would report pending work as
+  /// done.
   long observedGeneration(Status status, boolean stalled) {
     long current = context.view().generation();
     long last = status == Status.COMPLETE ? current : context.view().status().observedGeneration();

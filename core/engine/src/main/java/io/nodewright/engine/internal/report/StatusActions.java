@@ -36,8 +36,8 @@ public final class StatusActions {
     this.own = own;
   }
 
-  /// The message of `ApplyPackage`, and one event for all nodes that make the same step in this
-  /// reconcile.
+  /// Adds one event for each stage that starts in this reconcile, listing its nodes. Returns the
+  /// message for the `ApplyPackage` condition.
   Optional<String> applied(List<PlannedNode> planned) {
     SortedMap<String, List<String>> steps = new TreeMap<>();
     Optional<String> latest = Optional.empty();
@@ -68,13 +68,13 @@ public final class StatusActions {
   public void publish(PublishedStatus status, BatchReport rollout, ConfigGates gates) {
     String version = context.settings().operatorVersion();
     if (!context.view().operatorVersion().equals(version)) {
-      // Both writes name the object's version: the status follows in the next reconcile.
+      // Both writes test the same resourceVersion, so the status is written in the next reconcile.
       own.addFirst(new Action.StampVersion(context.view(), version));
       return;
     }
     Optional<Action> stops = StopRecord.update(context.view(), status);
     if (stops.isPresent()) {
-      own.addFirst(stops.get()); // first, so that every published stop survives a restore
+      own.addFirst(stops.get()); // first, so that reported stops survive a restore
       return;
     }
     StatusChange change = new StatusChange(context.view().status(), status);
@@ -97,7 +97,7 @@ public final class StatusActions {
     }
   }
 
-  /// What holds drains, when it begins to.
+  /// The event for a condition that has just begun to report blocked drains.
   private Action drainWarnings(Condition condition) {
     return context.event(
         condition.type().equals("DrainBlocked")

@@ -9,12 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The difference between the stored status and the new one.
-///
-/// @param before stored
-/// @param after to be stored
 record StatusChange(PublishedStatus before, PublishedStatus after) {
 
-  /// Whether anything differs.
   boolean any() {
     return !after.equals(before);
   }
@@ -30,19 +26,18 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
         || !claims(before).equals(claims(after));
   }
 
-  /// Whether nodes are seen where the stored status knew of none, and none was a member before:
-  /// those that are selected again are not the first.
+  /// Whether the NodeWright has nodes for the first time. Nodes that were deselected and then
+  /// selected again do not count.
   boolean firstNodes() {
     return before.present()
-        && !before.packageList().isEmpty() // a migration hold stores only conditions
+        && !before.packageList().isEmpty() // a migration hold writes only conditions
         && before.nodeStatus().isEmpty()
         && !before.truncated()
         && before.nodeOrderOffset() == 0
         && !after.nodeStatus().isEmpty();
   }
 
-  /// The note of the transition event; empty when the status word stays, or was never stored
-  /// before.
+  /// The note of the event for a status change; empty if the overall status is unchanged or new.
   Optional<String> transitionNote() {
     return before.present() && before.status() != after.status()
         ? Optional.of(
@@ -51,7 +46,7 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
         : Optional.empty();
   }
 
-  /// Conditions that begin to say that pods hold drains, or say so for another reason.
+  /// The conditions about blocked drains that are new, or have a new reason.
   List<Condition> drainWarnings() {
     return after.conditions().stream()
         .filter(
@@ -85,7 +80,8 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
         .toList();
   }
 
-  /// The keys record which nodes exist; the values matter only if a reboot resets a node.
+  /// Whether the boot IDs need an urgent write. The keys record which nodes exist; the values
+  /// matter only with `REAPPLY_ON_REBOOT`.
   private boolean bootIdsMatter(boolean reapplyOnReboot) {
     return !before.nodeBootIds().equals(after.nodeBootIds())
         && (reapplyOnReboot || !before.nodeBootIds().keySet().equals(after.nodeBootIds().keySet()));

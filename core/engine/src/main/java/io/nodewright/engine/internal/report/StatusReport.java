@@ -94,7 +94,7 @@ public final class StatusReport {
         verdicts);
   }
 
-  /// The nodes' plans, summed up.
+  /// The totals over all node plans.
   private record Nodes(
       Status rollUp,
       ByName<Status> statuses,
@@ -158,7 +158,8 @@ public final class StatusReport {
         .status();
   }
 
-  /// A member's position in its batch stands in until its first Job has a number.
+  /// Each batch member's `SKYHOOK_NODE_ORDER`, or its position in the rollout until its first Job
+  /// has a number.
   private ByName<Integer> nodeOrder(Membership membership) {
     ByName<Integer> admitted = ByName.copyOf(membership.order());
     ByName.Builder<Integer> order = new ByName.Builder<>(admitted);
@@ -200,7 +201,7 @@ public final class StatusReport {
     if (!context.settings().reapplyOnReboot()
         && plans.size() == scope.index().nodes().size()
         && plans.size() == reported.size()) {
-      return reported; // nearly always: all nodes are in scope, and each reports one
+      return reported; // fast path: all nodes are in scope, and each reports a boot ID
     }
     ByName<NodeContext> cases = scope.nodes();
     ByName.Builder<String> ids = new ByName.Builder<>(cases);

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /// The result of an [AdmissionCheck].
 public sealed interface Admission {
-  /// Open until the snapshot changes.
+  /// Work may start, until the snapshot changes.
   Admission OPEN = new Open(Instant.MAX);
 
   /// When the result expires even if the snapshot is unchanged; [Instant#MAX] for never.
@@ -35,7 +35,7 @@ public sealed interface Admission {
       this(effect, reason, cause, remedy, since, until, Set.of());
     }
 
-    /// Held until the snapshot changes.
+    /// A hold that lasts until the snapshot changes.
     public Held(Effect effect, Reason reason, String cause, String remedy) {
       this(effect, reason, cause, remedy, new Since.Unknown(), Instant.MAX);
     }
@@ -58,7 +58,7 @@ public sealed interface Admission {
     QUEUE,
     /// The node is uncordoned while it waits.
     RELEASE_CORDON,
-    /// A drain in progress stops its clock, and resumes later.
+    /// A drain in progress is suspended, together with its timeout, and resumes later.
     SUSPEND_DRAIN
   }
 

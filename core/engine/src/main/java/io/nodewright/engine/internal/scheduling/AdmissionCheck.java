@@ -4,7 +4,7 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import java.util.List;
 import java.util.SortedSet;
 
-/// One condition for starting work on a node. Checks run forevery node in every reconcile and are
+/// One condition for starting work on a node. Checks run for every node in every reconcile and are
 /// never cached, so they may read anything in the snapshot.
 ///
 /// A hold also stops a cordoned node between stages. A check that should only prevent new
@@ -13,7 +13,8 @@ import java.util.SortedSet;
 public interface AdmissionCheck {
   Admission check(NodeContext node);
 
-  /// Asks for what this check needs to open. Called once, after the batches have been decided.
+  /// Requests the slots or pod watches that this check waits for. Called once, after the batches
+  /// have been decided.
   default void request(Batches batches, Requests requests) {}
 
   /// What the checks ask the controller for, by node name.

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/// Runs the admission checks and the batch algorithm, and assigns each node its slot.
+/// Runs the admission checks and the batch algorithm, and gives each node its [NodeAdmission].
 public final class Batches {
   private static final Held QUEUED =
       new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "waiting for its batch", "");
@@ -48,7 +48,7 @@ public final class Batches {
   private final SortedMap<String, Holds> compartmentHolds = new TreeMap<>();
   private final SortedMap<String, Held> budgetHolds = new TreeMap<>();
 
-  /// @param unrestricted [RolloutNodes#of] for each position in the scope
+  /// @param unrestricted returns [RolloutNodes#of] for each position in the scope
   public Batches(Scope scope, Checks checks, IntFunction<RolloutNode> unrestricted) {
     this.batchChecks = checks.batches();
     ByName.Builder<RolloutNode> restricted = new ByName.Builder<>(scope.nodes());
@@ -96,8 +96,8 @@ public final class Batches {
     return holds;
   }
 
-  /// A queued member that a batch skipped must join a later one, or its result would never count
-  /// towards a failure threshold.
+  /// Removes the queued members that their batch has skipped. They must join a later batch, or
+  /// their results would never count towards a failure threshold.
   private Membership withoutDisplaced(Membership stored, Scope scope, ByName<RolloutNode> nodes) {
     if (stored.batches().isEmpty() || checked.stream().noneMatch(Holds::skippedInQueue)) {
       return stored;
@@ -126,20 +126,20 @@ public final class Batches {
     return checked.get(position);
   }
 
-  /// The positions of the members that may run.
+  /// The positions of the batch members that may run.
   public IntStream running() {
     return running.stream();
   }
 
-  /// Completes a node's admission. It runs only once its membership has been read back from the
-  /// status.
+  /// Combines the node's checks with its batch. A node may run only once its membership has been
+  /// read back from the status.
   ///
   /// @param position the node's position in the scope
-  @SuppressWarnings("ReferenceEquality") // most nodes share one slot, which is quick to compare
+  @SuppressWarnings("ReferenceEquality") // most nodes share one instance, which is quick to compare
   public NodeAdmission slot(int position, NodeContext node) {
     Holds holds = checked.get(position);
     if (running.get(position) && node.member()) {
-      // Queued members can share one plan.
+      // A queued member does not count as running, so that such nodes can share one plan.
       boolean queued = holds.has(Admission.Option.QUEUE) && !node.unfinishedJob();
       return new NodeAdmission(!queued, false, holds);
     }
@@ -165,7 +165,7 @@ public final class Batches {
     return step;
   }
 
-  /// By position in the scope. A member of a batch stays in that batch's compartment.
+  /// The compartment of each node in scope. A member of a batch stays in that batch's compartment.
   public static ByName<String> compartmentOfEachNode(Scope scope) {
     Compartments all = compartments(scope.context(), scope.nodes().size());
     SortedMap<String, String> inBatches = new TreeMap<>();
@@ -192,8 +192,8 @@ public final class Batches {
         .orElseGet(Batches::oneByOne);
   }
 
-  /// While its policy is missing a deletion continues node by node; anything else is held
-  /// elsewhere.
+  /// The compartments to use while the DeploymentPolicy is missing. A deletion then continues one
+  /// node at a time; an admission check holds all other work.
   private static Compartments oneByOne() {
     return new Compartments(
         new CompartmentSpec(
@@ -204,7 +204,8 @@ public final class Batches {
         List.of());
   }
 
-  /// What the status remembers, with the resets that a changed package version asks for.
+  /// The membership in the stored status. A new package version restarts the node order, and the
+  /// batches if so configured.
   private Membership remembered() {
     PublishedStatus status = context.view().status();
     SortedMap<String, BatchState> batches = StopRecord.restored(context.view());
@@ -220,7 +221,7 @@ public final class Batches {
     return resets(context) ? restarted.withBatchesReset() : restarted;
   }
 
-  /// The setting `resetBatchStateOnCompletion`.
+  /// The effective value of `resetBatchStateOnCompletion`.
   static boolean resets(ReconcileContext context) {
     return switch (context.view().spec().resetOnCompletion()) {
       case YES -> true;
@@ -229,8 +230,8 @@ public final class Batches {
     };
   }
 
-  /// What to store. Batches start over once every node has settled, so that a held edit begins with
-  /// the first batch. The last batch is evaluated before that.
+  /// The membership to store. Batches start over once no node has work left, so that a held
+  /// `configMap` edit begins with the first batch. The last batch is evaluated before that.
   public Membership membership(boolean everyNodeSettled) {
     boolean over = everyNodeSettled && step.membership().pickedAt().isEmpty();
     return over && resets(context) ? step.membership().withBatchesReset() : step.membership();

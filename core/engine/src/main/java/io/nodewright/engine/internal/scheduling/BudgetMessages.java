@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
-/// Describes an exhausted budget.
+/// Builds the condition and wait reasons for an exhausted interruption budget.
 public final class BudgetMessages {
   public static final String CONDITION = "BudgetExhausted";
 

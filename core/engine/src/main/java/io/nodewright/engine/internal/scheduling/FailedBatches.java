@@ -32,7 +32,7 @@ final class FailedBatches {
     this.nodes = nodes;
   }
 
-  /// `stored`, with the batches of each compartment that has a failed node.
+  /// Adds the rebuilt batch state of each compartment that has a failed node to `stored`.
   static Membership restore(
       Membership stored, Scope scope, Compartments compartments, ByName<RolloutNode> nodes) {
     if (!scope.context().view().status().compartments().isEmpty()) {
@@ -60,7 +60,7 @@ final class FailedBatches {
     return new Membership(members, stored.orderOffset(), stored.order(), states);
   }
 
-  /// The latest batch is evaluated again, on top of the failed batches just before it.
+  /// Counts the consecutive failed batches before the latest one, which is then evaluated again.
   private BatchState state(List<Integer> started, Strategy.Thresholds limits) {
     List<List<Integer>> batches =
         List.copyOf(

@@ -12,15 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Everything that holds one node, in order of precedence. Batches, the node's status, conditions
-/// and the wait reason all derive from this value.
+/// Every hold on one node, in order of precedence. The node's batch, status, conditions and wait
+/// reason all derive from this value.
 ///
-/// @param until the earliest expiry of any check, open or held
+/// @param until the earliest expiry of any check's result, open or held
 public record Holds(List<Held> all, Instant until) {
   static final Holds NONE = new Holds(List.of(), Instant.MAX);
 
-  /// Runs the checks.
-  @SuppressWarnings("ReferenceEquality") // a shortcut for the usual result
+  @SuppressWarnings("ReferenceEquality") // identity is only a fast path for the usual result
   public static Holds of(NodeContext node, List<AdmissionCheck> checks) {
     Holds holds = NONE;
     for (AdmissionCheck check : checks) {
@@ -41,8 +40,8 @@ public record Holds(List<Held> all, Instant until) {
     return earlier ? new Holds(all, result.until()) : this;
   }
 
-  /// Adds the holds of the node's compartment. They precede a place in a queue, whose remedy would
-  /// not help while they last.
+  /// Adds the holds of the node's compartment. They take precedence over waiting in a queue, whose
+  /// remedy would not help while they last.
   Holds withBatchHolds(Holds batch) {
     List<Held> merged = new ArrayList<>(all);
     merged.addAll(
@@ -67,7 +66,7 @@ public record Holds(List<Held> all, Instant until) {
     return any(held -> held.has(option));
   }
 
-  /// Whether batches pass over the node while it is queued.
+  /// Whether batches skip the node while it is queued.
   boolean skippedInQueue() {
     return any(held -> held.has(Admission.Option.QUEUE) && held.effect() == Effect.SKIP);
   }

@@ -1,10 +1,10 @@
 package io.nodewright.engine.internal.scheduling;
 
-/// The outcome of admission for one node. It is part of the key of every cached plan.
+/// The result of admission for one node. It is part of the key of every cached plan.
 ///
 /// @param running whether its batch lets it run
 /// @param admittedNow whether it joined a batch in this reconcile, which is not stored yet
-/// @param holds of the checks and of its batch
+/// @param holds from the node checks and from its batch
 /// @param throttled whether its writes are postponed by the [StartLimit]
 public record NodeAdmission(boolean running, boolean admittedNow, Holds holds, boolean throttled) {
 

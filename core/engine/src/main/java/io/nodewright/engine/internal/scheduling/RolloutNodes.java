@@ -13,7 +13,7 @@ import io.nodewright.engine.rollout.RolloutNode.Work;
 import io.nodewright.engine.snapshot.NodeView;
 import java.util.List;
 
-/// Describes nodes to the batch algorithm.
+/// Converts nodes to the input of the batch algorithm.
 public final class RolloutNodes {
 
   private RolloutNodes() {}
@@ -28,7 +28,8 @@ public final class RolloutNodes {
     return !node.record().cordons() && !node.unfinishedJob() && outcome(node) == Outcome.NONE;
   }
 
-  /// What counts against the budget. The ignore label is how users give up a node's slot.
+  /// How the node counts against the budget. An ignored node does not, which is how users free its
+  /// slot.
   private static Disruption disruption(NodeContext node) {
     return node.ignored()
         ? Disruption.NONE
@@ -65,14 +66,16 @@ public final class RolloutNodes {
     }
 
     boolean failed = FailedStages.timeOut(node, node.entries()) || node.drain().timedOut();
-    // What failed on a node that starts over after a reboot is forgotten: it needs its place.
+    // Earlier failures do not count on a node that is being reset after a reboot, because it has to
+    // run again.
     if (failed && !node.reboot().due() && !node.ignored()) {
       return Outcome.ERRORING;
     }
     return Outcome.NONE;
   }
 
-  /// Whether the node is free again, though the deletion may continue elsewhere for long.
+  /// Whether a deletion has finished on this node, which can then return to service while other
+  /// nodes are still uninstalling.
   public static boolean leftAlone(NodeContext node) {
     return node.deletionFinished() && !node.context().suspended();
   }
@@ -89,7 +92,8 @@ public final class RolloutNodes {
     return Work.STRAY_POD;
   }
 
-  /// An unhealthy node keeps its slot while it waits for its fix, so that the fix goes there first.
+  /// Whether the node keeps its slot for its health checks. An unhealthy node does, so that a fix
+  /// reaches it first.
   private static boolean awaitsResult(NodeContext node) {
     NodeHealth health = node.health();
     return health.unhealthy() || (health.holdsBatch() && node.stagesEnded());

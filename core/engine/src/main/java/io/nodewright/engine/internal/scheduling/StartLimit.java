@@ -33,7 +33,7 @@ public final class StartLimit {
     statusUpdates = limit;
   }
 
-  /// The slot to plan the node with.
+  /// Returns the node's admission, marked as throttled if the limit is used up.
   public NodeAdmission apply(NodeContext node, NodeAdmission slot) {
     if ((slot.running() ? starts : statusUpdates) > 0 || !limited(node, slot)) {
       return slot;

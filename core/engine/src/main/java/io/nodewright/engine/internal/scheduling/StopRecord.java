@@ -31,7 +31,7 @@ public final class StopRecord {
   /// The write that makes the copy match `status`; empty if it does.
   public static Optional<Action> update(NodeWrightView view, PublishedStatus status) {
     if (status.compartments().isEmpty()) {
-      return Optional.empty(); // the policy has not been restored yet
+      return Optional.empty(); // the DeploymentPolicy has not been restored from backup yet
     }
     SortedMap<String, Integer> stopped = new TreeMap<>();
     status

@@ -47,9 +47,9 @@ public final class NodeCleanup {
     this.strayJobs = scope.index().strayJobs();
   }
 
-  /// What is done forevery node that is not in scope.
+  /// The cleanup for deleted and deselected nodes.
   ///
-  /// @param outside the nodes that are there and not in scope
+  /// @param outside the existing nodes that are not in scope
   public List<NodeActions> outOfScope(List<NodeView> outside) {
     List<NodeActions> all = new ArrayList<>();
     strayJobs.forEach((node, jobs) -> gone(node, jobs).ifPresent(all::add));
@@ -61,7 +61,7 @@ public final class NodeCleanup {
     return all;
   }
 
-  /// Jobs of a node that is no more go whatever their state.
+  /// Deletes the Jobs of a deleted node, whatever their state.
   private Optional<NodeActions> gone(String node, List<JobFacts> jobs) {
     List<Action> actions = new ArrayList<>();
     jobs.stream()
@@ -82,8 +82,9 @@ public final class NodeCleanup {
             .anyMatch(job -> job.key().nodeWright().equals(context.name()));
   }
 
-  /// A node out of scope: what still runs, or was suspended, runs to its end and is recorded; then
-  /// the status keys go, and the record stays, also one that cannot be read.
+  /// Cleans up a deselected node. Running and suspended Jobs finish and their results are recorded.
+  /// Then the status annotation and label are removed. The state annotation stays, even if it is
+  /// unreadable.
   private Optional<NodeActions> left(NodeView view) {
     NodeContext node = new NodeContext(context, view);
     if (node.busy()) {
@@ -102,8 +103,8 @@ public final class NodeCleanup {
     return actions(node, work);
   }
 
-  /// A suspended Job whose step wants a drained node: nobody makes one out of scope. Nothing of it
-  /// runs, and its stage begins again if the node comes back.
+  /// Deletes suspended Jobs that need a drained node, because a deselected node is never drained.
+  /// Their stages start again if the node is selected again.
   private void endWhatCannotGoOn(NodeContext node, NodeWork work) {
     if (context.view().paused() || context.view().disabled()) {
       return;
@@ -118,7 +119,8 @@ public final class NodeCleanup {
                     new Action.DeleteJob(job, "its node was deselected while it was suspended")));
   }
 
-  /// Lets a node go permanently: unfinished Jobs, keys and conditions of the NodeWright.
+  /// Releases a node permanently: removes the NodeWright's unfinished Jobs, annotations, labels and
+  /// conditions.
   public Optional<NodeActions> releaseNode(NodeContext node) {
     NodeWork work = new NodeWork(node);
     work.leaveRecords();
@@ -137,7 +139,7 @@ public final class NodeCleanup {
         .map(all -> new NodeActions(node.name(), true, all));
   }
 
-  /// Whether nothing of ours is left on the node but what is kept.
+  /// Whether [#releaseNode] has nothing left to remove.
   public boolean released(NodeContext node) {
     return !node.unfinishedJob()
         && !node.record().cordons()
@@ -146,7 +148,7 @@ public final class NodeCleanup {
         && !node.node().conditionsOf(context.name()).present();
   }
 
-  /// Which Job or Pod keeps the node from being let go; empty when none does.
+  /// The wait for a Job or pod that delays the node's release; empty if there is none.
   public Optional<Verdict> blockingJob(NodeContext node) {
     return node.ownJobs().stream()
         .filter(JobFacts::unfinished)
@@ -167,7 +169,8 @@ public final class NodeCleanup {
   }
 
   private void release(NodeContext node, NodeWork work, boolean permanently) {
-    // A label that was discovered from the hardware is lost with the hardware.
+    // The node may have been deselected because its hardware failed and a discovered label
+    // vanished. So keep a cordon that a health check needs.
     if (permanently || !node.health().keepsCordon()) {
       Uncordon.run(node, work);
     }
@@ -197,14 +200,16 @@ public final class NodeCleanup {
     addIf(keys, NodeEdit.Key.DRAIN_BLOCKED, record.drainBlockedText());
     if (permanently) {
       addIf(keys, NodeEdit.Key.REBOOTED, record.rebootedText());
-      // A NodeWright that is created again needs these only where the records do not say it all.
+      // Keep these annotations only if a recreated NodeWright could not derive them from the
+      // package records.
       if (node.cleared().isEmpty() && node.unreadable().isEmpty()) {
         addIf(keys, NodeEdit.Key.MANAGED, record.managed().text());
       }
       if (node.entries().values().stream().noneMatch(PackageRecord::installing)) {
         addIf(keys, NodeEdit.Key.ROLLOUT, record.rollout().text());
       }
-      // One that cannot be read may hide packages: it is left for people to repair.
+      // An unreadable state annotation may hide installed packages, so it is left for the user to
+      // repair.
       boolean empty = record.state() instanceof NodeState.Known(var entries) && entries.isEmpty();
       if (empty) {
         addIf(keys, NodeEdit.Key.STATE, record.stateText());
@@ -220,7 +225,7 @@ public final class NodeCleanup {
     }
   }
 
-  /// Nodes in scope, and others that still carry something of the NodeWright.
+  /// The nodes in scope, plus any others that still have state from the NodeWright.
   public SortedMap<String, NodeContext> touchedAnywhere(Scope scope) {
     SortedMap<String, NodeContext> all = new TreeMap<>(scope.nodes());
     for (NodeView node : context.seen().nodes().values()) {

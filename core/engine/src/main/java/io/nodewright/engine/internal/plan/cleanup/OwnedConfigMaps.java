@@ -33,7 +33,7 @@ public final class OwnedConfigMaps {
     this.scope = scope;
   }
 
-  /// Creates what is missing, adopts what is nobody's, and deletes what nothing uses.
+  /// Creates missing ConfigMaps, adopts ownerless ones, and deletes unused ones.
   public List<Action> actions() {
     List<Action> actions = new ArrayList<>();
     SortedMap<PackageRef, PackageSpec> earlier = earlierVersions();
@@ -72,7 +72,7 @@ public final class OwnedConfigMaps {
     if (refused(spec.ref())) {
       return List.of();
     }
-    // A create that meets an ownerless ConfigMap adopts it.
+    // If an ownerless ConfigMap exists, the create adopts it.
     Action create = new Action.CreateConfigMap(context.view(), spec);
     if (there == null) {
       Optional<Action> warning =
@@ -82,8 +82,9 @@ public final class OwnedConfigMaps {
     return there.ownerUid().isEmpty() && !there.deleting() ? List.of(create) : List.of();
   }
 
-  /// A foreground deletion removes what the NodeWright owns before any uninstall starts, and the
-  /// spec cannot restore an earlier version's config. So that ConfigMap gives up its owner.
+  /// Orphans the ConfigMap of an earlier package version. A foreground deletion removes the
+  /// NodeWright's dependents before any uninstall starts, and the spec cannot restore that
+  /// version's config.
   private List<Action> keepForUninstall(PackageSpec earlier) {
     ConfigMapView map = context.configMap(earlier.ref()).orElse(null);
     if (map == null) {
@@ -94,11 +95,12 @@ public final class OwnedConfigMaps {
         : List.of();
   }
 
-  /// Other versions than the spec's that an uninstall would have to remove, with their own config.
+  /// The installed versions, other than the spec's, that an uninstall would have to remove. Each
+  /// needs its own ConfigMap.
   private SortedMap<PackageRef, PackageSpec> earlierVersions() {
     SortedMap<PackageRef, PackageSpec> versions = new TreeMap<>();
     for (PackageSpec spec : context.packages().values()) {
-      // Uninstall may be enabled later.
+      // Keep existing ConfigMaps even if no uninstall is requested, because one may be later.
       boolean stored =
           context.configMaps().keySet().stream()
               .anyMatch(ref -> ref.name().equals(spec.name()) && !ref.equals(spec.ref()));
@@ -123,8 +125,8 @@ public final class OwnedConfigMaps {
     return versions;
   }
 
-  /// The same word on packages whose ConfigMap was made while no node was seen: a list of nodes
-  /// that came back empty hides who has them from an earlier life.
+  /// Repeats the `ConfigNotKnown` check when the first nodes appear. If the node list was empty
+  /// when the ConfigMaps were created, the check could not see any records.
   public List<Action> firstNodeEvents() {
     return context.packages().values().stream()
         .filter(spec -> context.configMaps().containsKey(spec.ref()))
@@ -132,10 +134,10 @@ public final class OwnedConfigMaps {
         .toList();
   }
 
-  /// A package that ran on nodes in an earlier life: what it ran with there went with its
-  /// ConfigMap, so that nothing tells whether it is what the spec wants now. It counts as done all
-  /// the same, but not without a word; told before the ConfigMap is there, so that a stop between
-  /// the two tells it twice.
+  /// Warns about nodes that were configured from a ConfigMap that no longer exists, as under a
+  /// deleted NodeWright of the same name. Their config may differ from the spec, but the package
+  /// still counts as done. The event precedes the create, so a crash repeats it rather than losing
+  /// it.
   private Optional<Action> configNotKnown(PackageSpec spec) {
     List<String> nodes =
         scope.nodes().values().stream()
@@ -165,8 +167,8 @@ public final class OwnedConfigMaps {
     return Optional.of(context.event(EventType.CONFIG_NOT_KNOWN, note));
   }
 
-  /// ConfigMaps that belong to an earlier NodeWright of this name, or to somebody else, are
-  /// reported by the create that meets them; a refusal is not repeated before its time.
+  /// Whether the ConfigMap's create was rejected, for example for a name conflict, and is still
+  /// backing off.
   private boolean refused(PackageRef ref) {
     return context
         .configMapRefusal(ref)

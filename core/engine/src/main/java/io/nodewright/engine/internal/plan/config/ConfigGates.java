@@ -20,13 +20,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Decides when a configMap edit replaces the data of its package's ConfigMap. That one write is
-/// all there is to an edit: each node compares its own digest afterwards.
+/// Decides when a `configMap` edit is delivered, which means replacing the data of its package's
+/// ConfigMap. No other write is needed: each node then finds that its stored digest is outdated.
 public final class ConfigGates {
 
   private final ReconcileContext context;
 
-  /// Only for packages whose ConfigMap has to change.
+  /// By package name, only for packages whose ConfigMap has to change.
   private final SortedMap<String, ConfigStep> steps = new TreeMap<>();
 
   public ConfigGates(ReconcileContext context, Scope scope) {
@@ -75,7 +75,7 @@ public final class ConfigGates {
     return steps.keySet();
   }
 
-  /// Whether an edit is being delivered, rather than held.
+  /// Whether an edit is being delivered, rather than held back.
   public boolean delivering() {
     return context.packages().values().stream().anyMatch(this::opening);
   }
@@ -84,7 +84,6 @@ public final class ConfigGates {
     return steps.values().stream().anyMatch(ConfigStep.Held.class::isInstance);
   }
 
-  /// The writes to the ConfigMaps.
   public List<Action> actions() {
     List<Action> actions = new ArrayList<>();
     for (PackageSpec spec : context.packages().values()) {
@@ -110,7 +109,7 @@ public final class ConfigGates {
         .toList();
   }
 
-  /// Why the package's edit is held; empty if it is not.
+  /// Why the package's edit is held back; empty if it is not.
   public Optional<String> held(PackageSpec spec) {
     return steps.get(spec.name()) instanceof ConfigStep.Held held
         ? Optional.of(verdict(context.packages().getOrDefault(spec.name(), spec), held).message())

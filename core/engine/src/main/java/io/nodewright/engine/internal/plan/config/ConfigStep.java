@@ -19,15 +19,15 @@ import java.util.stream.IntStream;
 /// What to do about a package's ConfigMap that differs from the spec.
 sealed interface ConfigStep {
 
-  /// The edit waits.
+  /// The edit has to wait.
   ///
   /// @param remedy empty if the wait ends by itself
   record Held(String cause, String remedy) implements ConfigStep {}
 
-  /// The edit is due, once these nodes have recorded which config they have.
+  /// The edit is delivered once these nodes have recorded which config they have.
   record Prepare(List<String> nodes) implements ConfigStep {}
 
-  /// The data is replaced.
+  /// Replace the ConfigMap's data now.
   record Deliver() implements ConfigStep {}
 
   /// An edit waits until every node has finished the previous one, unless that one is failing or no
@@ -62,13 +62,15 @@ sealed interface ConfigStep {
         && begun.stream().noneMatch(node -> failsWithConfig(delivered, node))) {
       return new Held("the package is not complete on " + Texts.some(unfinished), "");
     }
-    // A write in flight may start the previous edit, even if a reset has emptied the batch since.
+    // A write in flight may start the previous edit on a node, even if a reset has emptied the
+    // batch since.
     List<String> unprepared =
         names(nodes, node -> !prepared(delivered, node) || (begun.isEmpty() && writing(node)));
     return unprepared.isEmpty() ? new Deliver() : new Prepare(unprepared);
   }
 
-  /// A digest that is adopted or reset later would describe the wrong data.
+  /// Whether the node's record is stored and needs no reset. A digest that was written after the
+  /// delivery would describe the wrong data.
   private static boolean prepared(PackageSpec delivered, NodeContext node) {
     PackageRecord entry = node.entries().get(delivered.ref());
     return entry == null
@@ -93,7 +95,7 @@ sealed interface ConfigStep {
     if (entry.state() != StageState.ERRORING || entry.stage().before(Stage.CONFIG)) {
       return false;
     }
-    // A reboot kills its own container, sometimes twice.
+    // A successful reboot kills its own container, sometimes twice, so that is not a failure yet.
     return entry.stage() != Stage.INTERRUPT
         || entry.restarts() > 1
         || FailedStages.include(node, entry);

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Keeps a node's [DrainRecord].
+/// Computes the [DrainRecord] to store on a node.
 public final class DrainMarks {
   private DrainMarks() {}
 
@@ -35,7 +35,8 @@ public final class DrainMarks {
     return suspends ? suspended(node, drain, started) : drain;
   }
 
-  /// A drain that has timed out starts over, or it could never evict a pod again.
+  /// Records that a closing window suspended the drain. A drain that has timed out starts over, or
+  /// it could never evict a pod again.
   private static DrainRecord suspended(
       NodeContext node, DrainRecord drain, Optional<Instant> started) {
     Instant now = DrainStart.of(node.context().now());
@@ -49,7 +50,8 @@ public final class DrainMarks {
         now, elapsed.compareTo(settings.timeout()) < 0 ? elapsed : Duration.ZERO);
   }
 
-  /// A drained node has no pods either, so what it had before must be remembered.
+  /// Whether the node was in service before its drain. This must be stored, because a drained node
+  /// looks as empty as a new one.
   private static boolean serving(
       NodeContext node, NodeWork work, NodeAdmission slot, boolean begun) {
     boolean stored = node.rollout().drain().serving();

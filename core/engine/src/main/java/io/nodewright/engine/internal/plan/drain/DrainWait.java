@@ -29,9 +29,9 @@ public final class DrainWait {
     this.packageName = packageName;
   }
 
-  /// Why the node is not quiet yet.
+  /// Why the node is not drained yet.
   ///
-  /// @param packageName the package that waits for it; empty for the node as a whole
+  /// @param packageName the package that waits for the drain; empty for the node as a whole
   public static Verdict of(NodeContext node, String packageName) {
     return new DrainWait(node, packageName).why(node.drain().step());
   }
@@ -52,8 +52,8 @@ public final class DrainWait {
         : new DrainWait(node, "").blocked(since, node.record().drainBlocked());
   }
 
-  /// Whether the recorded blockers are reported although the node is queued. Between windows, they
-  /// are what the user has to fix.
+  /// Whether to report the node's recorded drain blockers although it is queued. Between
+  /// maintenance windows, they are what the user has to fix.
   public static boolean outlastsHold(NodeContext node, Holds holds) {
     return node.rollout().drain().wasSuspended()
         && !node.record().drainBlocked().isEmpty()

@@ -35,10 +35,10 @@ public final class DrainWork {
     this.context = node.context();
   }
 
-  /// Takes the step of this reconcile.
+  /// Plans the next step.
   ///
-  /// @param held whether something holds the node as a whole: then nothing is called, the cordon
-  ///   stays, and the clock of the drain stands
+  /// @param held whether the node is on hold. If so, nothing is evicted, the cordon stays, and the
+  ///   drain's timeout is reset.
   public static void run(NodeContext node, NodeWork work, boolean held) {
     DrainWork quiet = new DrainWork(node, work);
     if (!node.drain().needed()) {
@@ -127,7 +127,7 @@ public final class DrainWork {
 
   private void drained(boolean foreign) {
     boolean operatorStays = !node.drain().operatorPods().isEmpty();
-    // Without its start, the drain would wait for the operator's pod all over again.
+    // Keep the drain's start time, or the wait for the operator's pod would start over.
     if (operatorStays && !node.rollout().disrupting()) {
       forget(NodeEdit.Key.DRAIN_BLOCKED);
     } else {
@@ -150,7 +150,7 @@ public final class DrainWork {
     forget(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
   }
 
-  /// Emitted once while the foreign cordon stands.
+  /// Reports once that someone else has cordoned the node.
   private void emitForeign() {
     if (!node.record().cordons()) {
       work.emitOnChange(
@@ -158,7 +158,7 @@ public final class DrainWork {
     }
   }
 
-  /// Emitted when the hold starts and when its pods change.
+  /// Reports protected pods when the wait starts and whenever the pods change.
   private void emitHeld(List<PodRef> by) {
     for (PackageSpec spec : node.drain().gated()) {
       String note = DrainTexts.held(context.name(), spec.ref().key(), by);
@@ -166,7 +166,7 @@ public final class DrainWork {
     }
   }
 
-  /// Emitted once per expiry.
+  /// Reports each timeout once.
   private void emitTimeout(Instant since, List<PodRef> remaining) {
     String note =
         DrainTexts.timedOut(

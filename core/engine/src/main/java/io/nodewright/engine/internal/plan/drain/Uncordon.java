@@ -12,10 +12,9 @@ public final class Uncordon {
 
   private Uncordon() {}
 
-  /// Releases what the NodeWright holds, with the patch of this reconcile.
   public static void run(NodeContext node, NodeWork work) {
     if (!node.record().cordons()) {
-      return; // nearly always
+      return;
     }
     CordonRelease release = CordonRelease.of(node.node().cordon(node.context().name()));
     switch (release) {

@@ -17,14 +17,11 @@ import java.util.Optional;
 /// An earlier interrupt Job that could be mistaken for the next one. It is deleted before any
 /// record changes.
 ///
-/// @param job that Job
-/// @param failed whether it is the mark of an interrupt that failed permanently: people clear that
+/// @param failed whether it failed permanently, in which case the user has to delete it
 record EarlierInterrupt(JobFacts job, boolean failed) {
 
-  /// An earlier Job under the name that the new one needs, or of packages that the new one is for.
-  ///
-  /// @param next the new one
-  /// @param entries the node's record
+  /// Finds an earlier Job that has the name of `next`, is unfinished, or covered one of its
+  /// packages.
   static Optional<EarlierInterrupt> before(
       InterruptJob next, NodeContext node, Map<PackageRef, PackageRecord> entries) {
     return node.ownJobs().stream()
@@ -34,7 +31,7 @@ record EarlierInterrupt(JobFacts job, boolean failed) {
         .map(job -> new EarlierInterrupt(job, failed(job, entries)));
   }
 
-  /// A Job whose interrupt cannot be read may have any name.
+  /// The name depends on the interrupt type, so a Job whose type is unknown may have any name.
   private static boolean sameName(JobFacts job, InterruptJob next) {
     return switch (job.run().interrupt()) {
       case Interrupt.Of(var type, var _) -> type == next.interrupt().type();
@@ -42,8 +39,8 @@ record EarlierInterrupt(JobFacts job, boolean failed) {
     };
   }
 
-  /// A success of an interrupt of another kind that did for one of these packages too: it would
-  /// vouch for a member of this one.
+  /// Whether the Job succeeded for one of the packages of `next`. Its success would be mistaken for
+  /// that of the new interrupt.
   private static boolean ranBefore(JobFacts job, InterruptJob next) {
     return job.phase() instanceof JobPhase.Complete
         && job.processed()
@@ -58,7 +55,7 @@ record EarlierInterrupt(JobFacts job, boolean failed) {
         && host.at(job.key().stage(), StageState.ERRORING);
   }
 
-  /// Whether it has told all that it has to tell and is still to be deleted.
+  /// Whether the Job can be deleted now: its result is recorded and is not a permanent failure.
   boolean mayGo() {
     return !failed && !job.unfinished() && job.processed() && !job.deleting();
   }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// The last checks of a node's pods before its interrupt Job is created. A check that fails ends
-/// the node's action list.
+/// the node's action sequence.
 final class InterruptChecks {
   private InterruptChecks() {}
 

@@ -34,12 +34,12 @@ public final class InterruptReview {
     this.work = work;
   }
 
-  /// What the Job changes in the record.
+  /// The changes that the Job makes to the package records.
   public JobResult result(JobFacts job) {
     return InterruptResult.of(job, work.entries(), node.context().now());
   }
 
-  /// Stores the ID of a Job that an earlier operator created, so that a retry reuses it.
+  /// Stores the resource ID of a Job that an older operator created, so that a retry reuses it.
   public void adoptId(JobFacts job) {
     for (PackageRef ref : job.covers()) {
       PackageRecord entry = work.entries().get(ref);
@@ -52,7 +52,7 @@ public final class InterruptReview {
     }
   }
 
-  /// Ends a Job that has spent its restarts.
+  /// Fails the Job if it has exhausted its restarts.
   public void judge(JobFacts job) {
     switch (RestartVerdict.of(job)) {
       case RestartVerdict.GoesOn _ -> {}
@@ -73,7 +73,7 @@ public final class InterruptReview {
     }
   }
 
-  /// Reports a Job that is seen first, by its name.
+  /// Emits `InterruptStarted` the first time the Job is observed.
   public void emitStart(JobFacts job) {
     String note =
         "[%s] %s for packages %s (Job %s)"
@@ -82,8 +82,8 @@ public final class InterruptReview {
     work.emitOnChange("interrupt " + job.uid(), "", EventType.INTERRUPT_STARTED, note);
   }
 
-  /// Tells, once while this process lives, of a Job that counts as failed although it cannot end:
-  /// no other event comes of it while the node stays away.
+  /// Emits `NodeNeverBack`, once per process, for a Job that is failing but cannot terminate. No
+  /// other event follows while its node is unreachable.
   public void emitNeverBack(JobFacts job) {
     if (!InterruptResult.neverBack(job, node.context().now())) {
       return;
@@ -99,7 +99,7 @@ public final class InterruptReview {
     work.emitOnChange("never back " + job.uid(), "", EventType.NODE_NEVER_BACK, note);
   }
 
-  /// Tells how a finished Job ended, before it is marked as recorded.
+  /// Emits the event for a finished Job's result. Call before the Job is marked as processed.
   public void emitEnd(JobFacts job, JobResult result) {
     switch (job.phase()) {
       case JobPhase.Complete _ -> {
@@ -125,10 +125,10 @@ public final class InterruptReview {
     }
   }
 
-  /// Members that are still covered by a Job whose success is recorded already.
+  /// Completes the `skipped` packages whose shared interrupt Job has already succeeded.
   public void promote() {
     if (node.ownJobs().isEmpty()) {
-      return; // a Job has to tell of it
+      return; // only a successful Job can complete a package
     }
     List<PackageRecord> entries = List.copyOf(work.entries().values());
     for (PackageRecord entry : entries) {
@@ -159,7 +159,7 @@ public final class InterruptReview {
     return job.covers().stream().map(PackageRef::name).collect(Collectors.joining(", "));
   }
 
-  /// As it would be set now; the Job's own is not kept.
+  /// The deadline according to the current spec, because the snapshot does not have the Job's own.
   private Duration deadline(JobFacts job) {
     return Optional.ofNullable(node.packages().get(job.key().ref().name()))
         .map(PackageSpec::stageTimeout)

@@ -53,7 +53,7 @@ public final class InterruptStarts {
   private final SortedSet<PackageRef> reported = new TreeSet<>();
   private boolean nodeClaimed;
 
-  /// @param hold why nothing may start on this node at all; empty when things may
+  /// @param hold why nothing may start on this node; empty if work may start
   public InterruptStarts(
       NodeContext node,
       NodeWork work,
@@ -68,7 +68,7 @@ public final class InterruptStarts {
     this.orders = shared.orders();
   }
 
-  /// Starts what may start; the uninstall lane first, one interrupt at a time.
+  /// Starts at most one interrupt. An uninstall's interrupt takes precedence.
   public void run() {
     if (!node.context().mayInterrupt()) {
       return;
@@ -97,13 +97,13 @@ public final class InterruptStarts {
     }
   }
 
-  /// Whether the node is kept for an interrupt that is ready or starts in this reconcile: no other
-  /// stage begins.
+  /// Whether the node is reserved for an interrupt that is ready or starting, so that no other
+  /// stage may start.
   public boolean nodeClaimed() {
     return nodeClaimed;
   }
 
-  /// Whether what the package waits for is said already.
+  /// Whether the package's wait reason has already been recorded.
   public boolean reported(PackageRef ref) {
     return reported.contains(ref);
   }
@@ -128,7 +128,7 @@ public final class InterruptStarts {
     }
     InterruptJob job = job(lane, group, 0);
     if (waitsForEarlier(job) || refused(job)) {
-      return; // may take long: others continue
+      return; // this may take a long time, so other stages are not held back
     }
     boolean another = nodeClaimed;
     nodeClaimed = true;
@@ -144,7 +144,8 @@ public final class InterruptStarts {
     verdicts.notDrained(specOf(ref));
   }
 
-  /// No unfinished Job of any NodeWright, but others' suspended ones, which have no Pods.
+  /// Waits while any NodeWright has an unfinished Job on the node. Suspended Jobs of other
+  /// NodeWrights have no pods and do not count.
   private boolean waitsForJobs(InterruptJob job) {
     Optional<JobFacts> atWork = node.activeJobs().stream().findFirst();
     if (atWork.isPresent()) {
@@ -159,7 +160,7 @@ public final class InterruptStarts {
     return false;
   }
 
-  /// The Job of an earlier interrupt goes first, so that it can never be taken for this one.
+  /// Deletes the Job of an earlier interrupt first, so that it cannot be mistaken for this one.
   private boolean waitsForEarlier(InterruptJob job) {
     Optional<EarlierInterrupt> found = EarlierInterrupt.before(job, node, work.entries());
     if (found.isEmpty()) {
@@ -189,7 +190,7 @@ public final class InterruptStarts {
     InterruptChecks.run(node, work, job.interrupt().type());
     if (job.interrupt().type() == Interrupt.Type.REBOOT) {
       VolumeWait.end(node, work);
-      // A retry may come after the reboot.
+      // A retry keeps the recorded boot ID, because the node may already have rebooted.
       if (!recordOf(job.key().ref()).pending().interruptId().equals(job.resourceId())) {
         work.startReboot();
       }
@@ -231,7 +232,8 @@ public final class InterruptStarts {
 
   private String id(Stage lane, InterruptGroup.Ready group) {
     NodeWrightView view = node.context().view();
-    // A version of the Node starts at most one interrupt. The time covers a restore of etcd.
+    // Each resourceVersion of the Node starts at most one interrupt. The time keeps the ID unique
+    // after an etcd restore.
     String occasion = node.node().resourceVersion() + " " + node.context().now();
     return InterruptId.ofRetry(
             group.covers().stream().map(this::recordOf).toList(), lane, group.interrupt())

@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 /// planned in name order, which breaks ties.
 public final class NodeOrders {
 
-  /// In [Decision#emittedEvents][io.nodewright.engine.Decision], where no node's key starts with a
-  /// space.
+  /// The key prefix under which the last assigned number is passed to the next reconcile in
+  /// [Decision#emittedEvents][io.nodewright.engine.Decision]. No node's key starts with a space.
   private static final String LAST_ASSIGNED = " order ";
 
   private final ReconcileContext context;
@@ -51,7 +51,7 @@ public final class NodeOrders {
       NodeContext node, NodeWork work, PackageSpec spec, Stage stage, Consumer<Verdict> waits) {
     Optional<ConfigMapView> configMap = context.configMap(spec.ref());
     if (stage.isUninstall() || node.busy() || configMap.isEmpty()) {
-      // An uninstall is no rollout of a version, and a busy node's plan is discarded.
+      // An uninstall assigns no new number, and a busy node's plan is discarded anyway.
       NodeOrder own = node.rollout().orders().get(spec.name());
       return OptionalInt.of(
           own != null && own.assigned()
@@ -87,7 +87,7 @@ public final class NodeOrders {
     }
   }
 
-  /// The highest number handed out, unless its write has failed and left it free.
+  /// The highest number assigned so far, unless its write has failed and left it free.
   private NodeOrder lastAssigned(PackageSpec spec) {
     String[] parts = lastAssigned.getOrDefault(LAST_ASSIGNED + spec.name(), "0 -1 ").split(" ", 3);
     boolean uncertain =
@@ -97,12 +97,13 @@ public final class NodeOrders {
         "", Integer.parseInt(parts[0]), uncertain ? Integer.parseInt(parts[1]) : -1);
   }
 
-  /// What the next reconcile needs to avoid numbers whose writes are in flight.
+  /// The state that the next reconcile needs to avoid numbers whose writes are in flight.
   public SortedMap<String, String> memory() {
     return lastAssigned;
   }
 
-  /// Marks the claims whose node has its number, so that 0 stays taken if that Node is deleted.
+  /// Marks a claim on number 0 as used once its node has stored the number, so that 0 stays taken
+  /// if that Node is deleted.
   public List<Action> confirmClaims(ConfigGates gates) {
     List<Action> actions = new ArrayList<>();
     for (PackageSpec spec : context.packages().values()) {

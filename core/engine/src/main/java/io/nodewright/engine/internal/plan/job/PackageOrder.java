@@ -22,18 +22,17 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Hands out `SKYHOOK_NODE_ORDER` for one package during one reconcile. The numbers in use are read
+/// Assigns `SKYHOOK_NODE_ORDER` for one package during one reconcile. The numbers in use are read
 /// from the Nodes.
 final class PackageOrder {
 
-  /// How long a claim on 0 is reserved for its node. For as long again only other nodes may take it
-  /// over, so that one node whose writes fail cannot hold up the rest.
+  /// How long a claim on number 0 is reserved for its node. For a second such period only other
+  /// nodes may take it over, so that one node whose writes fail cannot hold up the rest.
   private static final Duration RESERVED = Duration.ofSeconds(30);
 
-  /// The rollout that an earlier operator began.
+  /// The number of a rollout that an older operator began.
   private static final int INHERITED = 1;
 
-  /// The result of asking for a number.
   sealed interface Result {
 
     /// The node has a number.
@@ -52,7 +51,7 @@ final class PackageOrder {
   private FirstNode claim;
   private boolean claimedNow;
 
-  /// The highest rollout on any node.
+  /// The highest rollout number on any node.
   private int latest;
 
   /// Whether `latest` is a rollout of the spec's version that no reset has ended.
@@ -61,12 +60,13 @@ final class PackageOrder {
   /// Whether a reset has ended every rollout, and no node has started since.
   private boolean reset = true;
 
-  /// The nodes that an earlier operator started on this version, without storing their number.
+  /// How many nodes an older operator started on this version, without storing their numbers.
   private int inherited;
 
   private int next;
 
-  /// @param lastAssigned by earlier reconciles; it may not be stored yet, or its node may be gone
+  /// @param lastAssigned the last number that earlier reconciles assigned; it may not be stored
+  ///   yet, or its node may be gone
   PackageOrder(
       ReconcileContext context, PackageSpec spec, ConfigMapView configMap, NodeOrder lastAssigned) {
     this.context = context;
@@ -75,7 +75,7 @@ final class PackageOrder {
     this.claim = configMap.firstNode();
     context.seen().nodes().values().forEach(node -> read(node.record(context.name())));
     if (latest > INHERITED || (latest == INHERITED && claim.rollout() == INHERITED)) {
-      inherited = 0; // their rollout has ended
+      inherited = 0; // the older operator's rollout has ended
     }
     if (latest == 0 && inherited > 0) {
       latest = INHERITED;
@@ -138,15 +138,16 @@ final class PackageOrder {
     return new Result.Assigned(new NodeOrder(spec.ref().version(), latest, number), List.of());
   }
 
-  /// A reset reaches the nodes one by one, and 0 belongs to one that it has reached.
+  /// Whether a reset has yet to reach this node. A reset patches the nodes one by one, and number 0
+  /// must go to one that it has reached.
   private boolean awaitsReset(NodeContext node, NodeOrder own) {
     return reset
         && own.version().equals(spec.ref().version())
         && node.entries().containsKey(spec.ref());
   }
 
-  /// The number that an earlier operator gave or would give, if the status still accounts for all
-  /// the nodes that it started.
+  /// The number that an older operator gave or would give the node, if the status still accounts
+  /// for all the nodes that it started.
   private Optional<Integer> inheritedNumber(NodeContext node) {
     PublishedStatus status = context.view().status();
     return Optional.ofNullable(status.nodeOrder().get(node.name()))

@@ -28,7 +28,7 @@ import java.util.Optional;
 /// Records what each package on a node is doing or waiting for.
 public final class PackageWaits {
 
-  /// Why a Job counts as failed that is about to fail and cannot end.
+  /// The cause to report for a Job that is failing but cannot terminate.
   public static final String NEVER_BACK_CAUSE =
       "its deadline passed and its pod cannot terminate because the node is unreachable";
 
@@ -107,12 +107,12 @@ public final class PackageWaits {
             () -> report(spec, Reason.COMPLETE, "done"));
   }
 
-  /// What of a drained node is missing.
+  /// Reports that the package waits for the node to be cordoned and drained.
   public void notDrained(PackageSpec spec) {
     work.report(DrainWait.of(node, spec.name()));
   }
 
-  /// A package at its interrupt, by the Job that stands for it.
+  /// Reports a package at its interrupt stage, based on the Job that covers it.
   public void atInterrupt(PackageSpec spec, PackageRecord record) {
     Optional<JobFacts> covering =
         node.ownJobs().stream()
@@ -130,8 +130,8 @@ public final class PackageWaits {
     }
   }
 
-  /// A package that another one's interrupt covers. When that one failed permanently, it waits for
-  /// the retry; so does its uninstall in a deletion.
+  /// Reports a package that is covered by another package's interrupt Job. If that Job failed
+  /// permanently, the package waits for the retry, even to be uninstalled.
   private void sharesInterrupt(PackageSpec spec, JobFacts job) {
     String host = job.key().ref().shown();
     boolean failed = (job.phase() instanceof JobPhase.Failed && job.processed()) || neverBack(job);
@@ -185,7 +185,8 @@ public final class PackageWaits {
         && !Evidence.of(job, node.context().now()).stuck();
   }
 
-  /// A Pod that cannot start comes first: its other container may be the one in trouble.
+  /// The message for a failing interrupt. A pod that cannot start takes precedence, because the
+  /// problem may be in its other container.
   private String retried(String word, PackageRecord record, JobFacts job) {
     Evidence pod = Evidence.of(job, node.context().now());
     if (pod.stuck() && record.restarts() == 0) {
@@ -196,7 +197,8 @@ public final class PackageWaits {
         .formatted(word, record.restarts(), cause.isEmpty() ? "" : "; last error: " + cause);
   }
 
-  /// A Job that a pause suspended waits for more than the end of the pause.
+  /// Reports a Job that is still suspended after a pause, because it waits for a drain or for
+  /// another Job. Returns whether it did.
   private boolean resumesLater(PackageSpec spec, JobFacts job) {
     NodeWrightView view = node.context().view();
     if (!job.suspended() || view.paused() || view.disabled()) {
@@ -224,8 +226,8 @@ public final class PackageWaits {
             .waitReason("", Reason.WAITS_FOR_JOB_TO_GO, "waiting until %s is gone"));
   }
 
-  /// A Job that is being created. If the last try was rejected, that stays the reason until one
-  /// succeeds.
+  /// The wait reason for a Job that is being created. If the last create was rejected, that stays
+  /// the reason until one succeeds.
   public Verdict starting(JobKey key, String what) {
     Refusal refusal = node.context().seen().refusals().get(key);
     return refusal != null
@@ -235,7 +237,8 @@ public final class PackageWaits {
   }
 
   public Verdict rejected(Refusal refusal) {
-    // The operator forgets rejections when it restarts, so the condition keeps the start time.
+    // Leave the start time to the stored status, because the operator forgets rejections when it
+    // restarts.
     return new Verdict(
         node.name(),
         "",
@@ -249,7 +252,8 @@ public final class PackageWaits {
     return String.join(", ", refs.stream().map(PackageRef::shown).toList());
   }
 
-  /// Says why; true, so that a caller can return it as "held".
+  /// Records the package's wait reason. Always returns true, so that callers can write `condition
+  /// && report(...)`.
   public boolean report(
       PackageSpec spec, Reason reason, String message, Since since, String release) {
     work.report(spec.name(), reason, message, since, release);

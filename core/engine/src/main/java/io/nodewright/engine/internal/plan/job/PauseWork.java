@@ -10,9 +10,8 @@ public final class PauseWork {
 
   private PauseWork() {}
 
-  /// Pause suspends, resume lifts the suspension as soon as the Job may continue; a Job suspended
-  /// by hand is resumed too. Jobs that no longer match go first: they are deleted in this reconcile
-  /// and resumed in none.
+  /// Suspends or resumes each Job. A Job that a user suspended is resumed too. A Job that no longer
+  /// matches the spec is not resumed, because it is about to be deleted.
   public static void run(NodeContext node, NodeWork work) {
     boolean paused = node.context().view().paused();
     boolean disabled = node.context().view().disabled();

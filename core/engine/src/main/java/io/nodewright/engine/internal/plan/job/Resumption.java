@@ -5,8 +5,8 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.Optional;
 
-/// What a suspended Job waits for. Its step restarts, and the cordon may have been lifted during
-/// the pause, so it needs the same conditions as a new Job.
+/// Decides when a suspended Job may resume. Its step restarts, and the cordon may have been lifted
+/// during the pause, so it has the same preconditions as a new Job.
 public final class Resumption {
 
   private final NodeContext node;
@@ -15,12 +15,12 @@ public final class Resumption {
     this.node = node;
   }
 
-  /// Whether it may continue now.
   boolean may(JobFacts job) {
     return inTheWay(job).isEmpty() && !waitsForDrain(job);
   }
 
-  /// A Job in progress beside which it may not run: an interrupt is alone on its node.
+  /// An active Job that `job` must wait for. An interrupt never runs at the same time as another
+  /// Job on its node.
   Optional<JobFacts> inTheWay(JobFacts job) {
     boolean interrupts = job.key().stage().isInterrupt();
     return node.jobs().stream()
@@ -29,7 +29,7 @@ public final class Resumption {
         .findFirst();
   }
 
-  /// Whether its node is to become quiet first.
+  /// Whether the Job needs a drained node, and the node is not drained yet.
   public boolean waitsForDrain(JobFacts job) {
     for (PackageSpec spec : node.drain().gated()) {
       if (spec.ref().equals(job.key().ref()) || job.covers().contains(spec.ref())) {

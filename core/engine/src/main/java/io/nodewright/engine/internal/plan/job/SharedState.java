@@ -2,5 +2,5 @@ package io.nodewright.engine.internal.plan.job;
 
 import io.nodewright.engine.internal.plan.config.ConfigGates;
 
-/// What the plans of all nodes in one reconcile have in common.
+/// The state that the plans of all nodes share during one reconcile.
 public record SharedState(ConfigGates gates, NodeOrders orders) {}

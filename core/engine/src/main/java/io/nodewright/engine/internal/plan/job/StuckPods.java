@@ -18,7 +18,7 @@ import java.util.TreeSet;
 /// events.
 public final class StuckPods {
 
-  /// How long a Job may be without a Pod before that is reported.
+  /// How long a Job may have no pod before that is reported.
   static final Duration POD_MISSED = Duration.ofMinutes(2);
 
   private static final String POD_REJECTED = "PodRejected";
@@ -33,10 +33,7 @@ public final class StuckPods {
     this.job = job;
   }
 
-  /// Tells what is new.
-  ///
-  /// @param job an unfinished Job
-  /// @param evidence what its Pods tell
+  /// Emits an event for each problem of an unfinished Job that has not been reported yet.
   public static void emit(NodeContext node, NodeWork work, JobFacts job, Evidence evidence) {
     StuckPods pods = new StuckPods(node, work, job);
     if (evidence.stuck()) {
@@ -98,7 +95,7 @@ public final class StuckPods {
     SortedSet<String> told = new TreeSet<>(job.notes());
     told.add(once);
     work.then(
-        new Action.NoteOnJob(job, told)); // effects first, so that it is reported at least once
+        new Action.NoteOnJob(job, told)); // after the event, so that it is emitted at least once
   }
 
   private String note(String what) {

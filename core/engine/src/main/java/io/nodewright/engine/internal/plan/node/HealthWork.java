@@ -54,7 +54,7 @@ public final class HealthWork {
     store(node, work, next);
   }
 
-  /// As [#run], on a node that the NodeWright is leaving.
+  /// Like [#run], for a node that was deselected or whose NodeWright is being deleted.
   public static void leave(NodeContext node, NodeWork work) {
     store(node, work, carriedOver(node, work));
   }
@@ -66,8 +66,8 @@ public final class HealthWork {
     }
   }
 
-  /// Drops the entries of deleted policies, which nobody else would. A soak counts from the
-  /// uncordon.
+  /// The stored verifications, without those of deleted policies, which nothing else would remove.
+  /// A soak restarts when the node is uncordoned.
   private static SortedMap<String, Verification> carriedOver(NodeContext node, NodeWork work) {
     SortedMap<String, Verification> all = new TreeMap<>(node.node().verifications());
     all.keySet().retainAll(node.context().seen().maintenancePolicies().keySet());
@@ -98,7 +98,8 @@ public final class HealthWork {
           Verification.Reboot.NONE,
           Verification.Terms.of(policy.spec()));
     }
-    // The new time also fails any patch with a result from before this Job.
+    // The new timestamp also makes any patch with a result from before this Job fail its
+    // precondition.
     return stored.awaitedBy(name) && !work.disrupts()
         ? stored
         : new Verification(

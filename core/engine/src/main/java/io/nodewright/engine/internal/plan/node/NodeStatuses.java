@@ -53,7 +53,8 @@ public final class NodeStatuses {
         .status();
   }
 
-  /// The two conditions on the node; written only when their status changes.
+  /// Sets the node's `NotReady` and `Erroring` conditions for the NodeWright, if their status has
+  /// changed.
   public static void conditions(
       NodeContext node,
       NodeWork work,
@@ -67,7 +68,7 @@ public final class NodeStatuses {
       return;
     }
     if (!stored.present() && slot.admittedNow()) {
-      return; // with its first stage, in the next reconcile
+      return; // the next reconcile sets them when it starts the first stage
     }
     var now = node.context().now();
     work.last(

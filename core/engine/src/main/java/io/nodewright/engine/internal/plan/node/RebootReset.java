@@ -23,11 +23,11 @@ public final class RebootReset {
 
   private RebootReset() {}
 
-  /// Resets the node: Jobs first, also those that are complete and not recorded.
+  /// Deletes all of the node's Jobs first, including completed ones whose result is not recorded.
   public static void run(NodeContext node, NodeWork work) {
     TaintWork.rebooted(node, work);
     if (node.reboot().waitsForTaint()) {
-      return; // it keeps its record and its Jobs until the taint is there
+      return; // keep the records and Jobs until the taint is in place
     }
     node.reboot()
         .jobs()
@@ -53,7 +53,7 @@ public final class RebootReset {
     work.emit(EventType.REBOOT_RESET, note);
   }
 
-  /// Removes the mark of the last reboot, which a later rerun must not count.
+  /// Removes the annotation `rebooted_<nw>`, so that a later rerun does not skip its reboot.
   public static void forgetReboot(NodeContext node, NodeWork work) {
     if (!node.record().rebootedText().equals(NodeRecord.ABSENT)) {
       work.edit(new NodeEdit.Remove(new TreeSet<>(List.of(NodeEdit.Key.REBOOTED))));
@@ -61,10 +61,10 @@ public final class RebootReset {
   }
 
   /// Whether the host has already booted with this version and config. Another reboot would reset
-  /// the node again, without end.
+  /// the node again, in an endless loop.
   public static boolean alreadyRebooted(NodeContext node, PackageRecord entry) {
     ReconcileContext context = node.context();
-    // Earlier operators stored the ID that all of a generation's interrupts had.
+    // Older operators stored the resource ID that all of a generation's interrupts shared.
     String byGeneration =
         ResourceId.ofPackage(
             context.name(), context.view().uid(), context.view().generation(), entry.ref());

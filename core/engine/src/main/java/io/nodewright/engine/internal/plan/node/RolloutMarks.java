@@ -9,13 +9,13 @@ import io.nodewright.engine.internal.plan.work.NodeWork;
 import io.nodewright.engine.internal.scheduling.NodeAdmission;
 import java.time.Instant;
 
-/// Keeps on the Node what would otherwise be lost with a status: its batch, whether disruptive work
-/// has begun, its drain, and its last handled boot.
+/// Updates the annotation `rollout_<nw>`, which must survive the loss of the status: the node's
+/// batch, whether disruptive work has begun, its drain, and its last handled boot ID.
 public final class RolloutMarks {
 
   private RolloutMarks() {}
 
-  /// Call after all other rules, so that the marks are in the patch that starts the work.
+  /// Call after all other rules, so that the annotation is in the patch that starts the work.
   ///
   /// @param settled whether nothing is left to run after this reconcile
   public static void run(NodeContext node, NodeWork work, NodeAdmission slot, boolean settled) {

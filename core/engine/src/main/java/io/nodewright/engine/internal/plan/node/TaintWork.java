@@ -22,7 +22,7 @@ public final class TaintWork {
 
   private TaintWork() {}
 
-  /// New nodes of the NodeWright that get the taint before anything else.
+  /// Taints the new nodes that the NodeWright selects. No other work starts on them until then.
   public static List<NodeActions> newNodes(ReconcileContext context, Verdicts.Builder verdicts) {
     List<NodeActions> all = new ArrayList<>();
     if (!context.view().spec().autoTaintNewNodes()) {
@@ -51,7 +51,7 @@ public final class TaintWork {
     return all;
   }
 
-  /// Taints a node that was rebooted, where the NodeWright is the first that has to.
+  /// Taints a rebooted node, if this is the first NodeWright that requires the taint.
   static void rebooted(NodeContext node, NodeWork work) {
     if (node.taintStep() instanceof TaintStep.Apply(List<String> forWhom)
         && forWhom.getFirst().equals(node.context().name())) {
@@ -66,9 +66,10 @@ public final class TaintWork {
     work.emit(EventType.TAINTED, "runtime-required taint applied");
   }
 
-  /// Takes the taint off where everybody is through, and cordons in the same write where that is
-  /// asked for; else removes the mark of a cordon that somebody has lifted. An own cordon that is
-  /// released in this reconcile goes first: the release may make the node schedulable.
+  /// Removes the taint once all NodeWrights have finished, and cordons the node in the same patch
+  /// if one asks for that. Otherwise removes the annotation of such a cordon once someone has
+  /// lifted it. The taint stays during a reconcile that releases the drain's cordon, because that
+  /// patch may uncordon the node.
   public static void run(NodeContext node, NodeWork work) {
     TaintStep step = node.taintStep();
     if (step instanceof TaintStep.Remove remove && !work.releasesCordon()) {
@@ -94,7 +95,7 @@ public final class TaintWork {
 
   private static void persistentCordon(NodeContext node, NodeWork work, boolean asked) {
     if (!asked && !node.node().persistentCordon()) {
-      return; // nearly always: nothing to place, and no mark to take away
+      return; // fast path: no cordon to add and no annotation to remove
     }
     switch (PersistentCordon.of(node.node().cordon(node.context().name()), asked)) {
       case PersistentCordon.Place _ -> work.edit(new NodeEdit.PlacePersistentCordon());

@@ -38,10 +38,10 @@ public final class JobReview {
     this.interrupts = new InterruptReview(node, work);
   }
 
-  /// Reviews the Jobs.
+  /// Reviews the NodeWright's Jobs on the node.
   ///
-  /// @param compare whether Jobs are compared with the spec: not while paused, nor on a node out of
-  ///   scope
+  /// @param compare whether to delete Jobs that no longer match the spec; false while paused and on
+  ///   a deselected node
   public static void run(NodeContext node, NodeWork work, boolean compare) {
     JobReview review = new JobReview(node, work);
     for (JobFacts job : node.ownJobs()) {
@@ -76,7 +76,7 @@ public final class JobReview {
           job,
           JobResult.ofFinished(job, work.entries(), evidence, this::interruptFollows),
           evidence);
-      work.then(new Action.MarkJobProcessed(job, ttl(job))); // effects first, acknowledgement last
+      work.then(new Action.MarkJobProcessed(job, ttl(job))); // only after the result is stored
       work.judged(job.key().ref());
     } else if (!job.hasTtl()) {
       work.then(new Action.MarkJobProcessed(job, ttl(job)));
@@ -144,7 +144,7 @@ public final class JobReview {
 
   private void emitFailure(JobFacts job, Evidence evidence) {
     PackageRecord entry = work.entries().get(job.key().ref());
-    // The record knows of attempts whose Pods are gone.
+    // The record also counts attempts whose pods are gone.
     int attempts = Math.max(evidence.restarts(), entry == null ? 0 : entry.restarts());
     String reason = job.phase() instanceof JobPhase.Failed failed ? failed.reason() : "Failed";
     String note =
@@ -160,7 +160,7 @@ public final class JobReview {
     work.emit(EventType.STAGE_FAILED, note);
   }
 
-  /// Of the genuine failed Pods the first and the latest stay.
+  /// Deletes the Job's failed pods, except the first and the latest.
   private void prune(JobFacts job) {
     if (job.attempts().size() < 3) {
       return;

@@ -37,8 +37,8 @@ final class StageHolds {
   private final SortedSet<PackageRef> drainHeld = new TreeSet<>();
   private boolean turnTaken;
 
-  /// @param hold why no stage may start on this node at all; empty when stages may
-  /// @param interrupts what interrupts are ready, asked first
+  /// @param hold why no stage may start on this node; empty if stages may start
+  /// @param interrupts must have run already, because a ready interrupt takes precedence
   StageHolds(
       NodeContext node,
       NodeWork work,
@@ -54,12 +54,12 @@ final class StageHolds {
     this.interrupts = interrupts;
   }
 
-  /// Notes that a stage starts in this reconcile: with `serial` the turn is taken.
+  /// Records that a stage starts in this reconcile. With `serial`, no other package may then start.
   void started() {
     turnTaken = true;
   }
 
-  /// Whether something keeps the stage from starting now; if so, it is said.
+  /// Whether the stage must wait. If so, the wait reason is recorded.
   boolean held(PackageSpec spec, PackageRecord record) {
     if (heldAsAWhole(spec)) {
       return true;
@@ -88,7 +88,7 @@ final class StageHolds {
             verdicts.report(spec, Reason.CONFIG_CHANGE_OPENING, "applying a configMap change"));
   }
 
-  /// A package that has begun and waits for its own objects keeps its turn.
+  /// With `serial`, a package that waits only for its own ConfigMap or Job keeps its turn.
   private boolean takesTurn(boolean waitsForObjects) {
     turnTaken |= waitsForObjects;
     return waitsForObjects;
@@ -132,7 +132,7 @@ final class StageHolds {
             "waiting for " + PackageWaits.shown(waiting) + " on this node");
   }
 
-  /// A record that would outgrow its node is not begun.
+  /// A package does not start if its record would not fit in the node's annotations.
   private boolean heldBySize(PackageSpec spec, PackageRecord record) {
     boolean fresh = !work.entries().containsKey(record.ref());
     int excess = fresh ? RecordSize.excess(node, work.entries(), record) : 0;
@@ -146,7 +146,8 @@ final class StageHolds {
                 + " --package, or use fewer packages");
   }
 
-  /// While an interrupt runs on the node, of whatever NodeWright, or is about to, no stage begins.
+  /// No stage starts while any NodeWright's interrupt runs on the node, or while this one's is
+  /// about to.
   private boolean heldByInterrupt(PackageSpec spec) {
     for (JobFacts job : node.activeJobs()) {
       if (job.key().stage().isInterrupt()) {
@@ -164,12 +165,11 @@ final class StageHolds {
             "waiting for an interrupt that is ready on this node");
   }
 
-  /// Whether nothing but the want of a drained node keeps the stage from starting.
+  /// Whether [#held] found that the stage waits for the drain, having passed all earlier checks.
   boolean onlyByDrain(PackageSpec spec, PackageRecord record) {
     return drainHeld.contains(spec.ref()) && !work.wasJudged(record.ref());
   }
 
-  /// A stage that needs a drained node waits for one.
   private boolean heldByDrain(PackageSpec spec, PackageRecord record) {
     if (!OwedInterrupt.needsDrain(spec, record, node.changedKeys(spec)) || node.drain().ready()) {
       return false;
@@ -205,8 +205,8 @@ final class StageHolds {
         && (job.unfinished() || (isOf(job, record) && earlierRun(spec, record).isEmpty()));
   }
 
-  /// A finished Job of an earlier run under the name that the stage needs: it goes before the
-  /// record moves.
+  /// A finished Job from an earlier run that has the name this stage needs. It must be deleted
+  /// before the record changes.
   Optional<JobFacts> earlierRun(PackageSpec spec, PackageRecord record) {
     if (record.equals(node.entries().get(spec.ref()))) {
       return Optional.empty();

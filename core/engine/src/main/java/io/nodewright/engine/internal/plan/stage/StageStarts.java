@@ -29,7 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Starts the stages that may run on a node, and records a wait reason forevery other package.
+/// Starts the stages that may run on a node, and records a wait reason for every other package.
 public final class StageStarts {
 
   private final NodeContext node;
@@ -49,10 +49,10 @@ public final class StageStarts {
     this.orders = shared.orders();
   }
 
-  /// Starts what may start.
+  /// Plans the node's next interrupt and stages.
   ///
-  /// @param hold why no stage may start on this node at all; empty when stages may
-  /// @return the Jobs that are created
+  /// @param hold why no stage may start on this node; empty if stages may start
+  /// @return the stage Jobs to create
   public static List<StageJob> run(
       NodeContext node, NodeWork work, SharedState shared, Optional<Verdict> hold) {
     StageStarts starts = new StageStarts(node, work, shared, hold);
@@ -77,7 +77,8 @@ public final class StageStarts {
     return starts.started;
   }
 
-  /// Name order; with `serial` uninstalls first, then packages that have begun, then the rest.
+  /// The packages in name order. With `serial`, uninstalls come first, then packages that have
+  /// begun, then the rest.
   private List<PackageSpec> inTurn() {
     List<PackageSpec> packages = new ArrayList<>(node.packages().values());
     if (node.context().view().spec().serial()) {
@@ -143,15 +144,15 @@ public final class StageStarts {
       verdicts.running(spec, record, running.get());
       return;
     }
-    // Without a Job the stage starts again with a full budget, whatever its state word.
+    // Without a Job, the stage starts again with all of its retries, whatever its recorded state.
     begin(
         spec,
         record.state() == StageState.IN_PROGRESS ? record : record.with(StageState.IN_PROGRESS, 0),
         Optional.empty());
   }
 
-  /// A package at its interrupt that no group takes up: a Job stands for it, or nothing is owed any
-  /// more since its interrupt left the spec.
+  /// Handles a package at its interrupt stage for which no new Job is planned. Either a Job already
+  /// covers it, or its interrupt was removed from the spec.
   private void atInterrupt(PackageSpec spec, PackageRecord record) {
     boolean covered =
         node.ownJobs().stream()
@@ -173,7 +174,8 @@ public final class StageStarts {
     }
   }
 
-  /// Its uninstall is over: the record goes.
+  /// Removes the record of a package whose uninstall has finished. Returns false if that has to
+  /// wait.
   private boolean remove(PackageSpec spec, PackageRecord record) {
     if (holds.heldAsAWhole(spec) || work.wasJudged(record.ref())) {
       return false;
@@ -191,8 +193,8 @@ public final class StageStarts {
     }
     Optional<JobFacts> earlier = failed.or(() -> holds.earlierRun(spec, record));
     if (earlier.isPresent()) {
-      // A successful Job goes before the record moves, or it could be taken for this run. A failed
-      // one goes afterwards, or its stage would start again.
+      // Delete a successful Job before the record changes, or it could be mistaken for this run.
+      // Delete a failed one afterwards, or its stage would be retried.
       if (failed.isPresent()) {
         work.put(record);
       }
@@ -206,7 +208,8 @@ public final class StageStarts {
         .ifPresent(order -> start(spec, record, order));
   }
 
-  /// The record with what the host will have once the stage starts, and with what a reset cleared.
+  /// Adds the config that the stage will run with to the record, and the installed version if a
+  /// reset had cleared it.
   private PackageRecord withHostState(PackageSpec spec, PackageRecord record) {
     if (record.stage().isUninstall() || record.stage().after(Stage.CONFIG)) {
       return record;
@@ -220,7 +223,7 @@ public final class StageStarts {
 
   private void start(PackageSpec spec, PackageRecord record, int nodeOrder) {
     ReconcileContext context = node.context();
-    work.put(record); // stored before the Job is created
+    work.put(record); // the record is stored before the Job is created
     if (OwedInterrupt.needsDrain(spec, record, List.of())) {
       work.disrupt();
     }
@@ -243,14 +246,16 @@ public final class StageStarts {
         spec, verdicts.starting(started.getLast().key(), "stage " + record.stage().word()));
   }
 
-  /// Older agents keep a version's markers while another version or an uninstall runs.
+  /// Whether the agent must rerun steps that it has marked as done. Older agents keep a version's
+  /// markers even after another version or an uninstall has run.
   private static boolean ignoresMarkers(PackageSpec spec, PackageRecord record) {
     return !spec.agentImageOverride().isEmpty()
         && record.sequence() > 0
         && (record.stage() == Stage.APPLY || record.stage() == Stage.POST_INTERRUPT);
   }
 
-  /// The record enters the uninstall lane before any drain: only the Job waits for a drained node.
+  /// Moves the record to `uninstall` before the drain. Only the Job waits for the node to be
+  /// drained.
   private void enterUninstall(PackageSpec spec, PackageRecord record, Optional<JobFacts> failed) {
     boolean enters =
         record.stage() == Stage.UNINSTALL && !record.equals(node.entries().get(spec.ref()));
@@ -261,7 +266,7 @@ public final class StageStarts {
     }
   }
 
-  /// A cancelled uninstall: its Job goes before the record moves.
+  /// Cancels an uninstall. Its Job is deleted before the record changes.
   private void cancel(PackageSpec spec, PackageRecord record) {
     if (holds.heldAsAWhole(spec)) {
       return;

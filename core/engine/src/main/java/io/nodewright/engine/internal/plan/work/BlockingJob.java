@@ -9,7 +9,7 @@ import io.nodewright.engine.status.Verdict.Reason;
 
 /// Describes a Job, or a pod without one, that must end before other work can start.
 public record BlockingJob(JobFacts job) {
-  /// The wait for it.
+  /// The wait for this Job or pod.
   ///
   /// @param format the cause, with `%s` for the Job
   public Verdict waitReason(String packageName, Reason reason, String format) {
@@ -35,7 +35,8 @@ public record BlockingJob(JobFacts job) {
   /// Whether it is a pod with our labels that no Job of ours owns and nothing is deleting.
   public boolean leftover() {
     return job.phase() instanceof JobPhase.Lost
-        // A pod with an owner was seen before its Job, or is about to be garbage collected.
+        // A pod with an owner either reached the cache before its Job, or is about to be garbage
+        // collected.
         && job.uid().isEmpty()
         && job.attempts().stream().noneMatch(Attempt::deleting);
   }

@@ -50,7 +50,7 @@ public final class NodeWork {
   private final SortedMap<String, String> emittedEvents = new TreeMap<>();
   private final List<Verdict> verdicts = new ArrayList<>();
 
-  /// What becomes of the package records.
+  /// How the patch treats the package records.
   private enum Records {
     STORED,
     /// The annotation is removed, and `managed_<nw>` remembers what it held.
@@ -65,12 +65,12 @@ public final class NodeWork {
     this.entries = node.entries();
   }
 
-  /// The record as it will be after this reconcile's patch.
+  /// The package records as they will be after this reconcile's patch.
   public SortedMap<PackageRef, PackageRecord> entries() {
     return entriesAreOwn ? Collections.unmodifiableSortedMap(entries) : entries;
   }
 
-  /// The record, to be changed: until then it is the stored one itself.
+  /// The records for modification. The stored map is copied on the first call.
   private SortedMap<PackageRef, PackageRecord> ownEntries() {
     if (!entriesAreOwn) {
       entries = new TreeMap<>(entries);
@@ -105,7 +105,7 @@ public final class NodeWork {
     records = Records.UNTOUCHED;
   }
 
-  /// Notes that nothing may start on the node.
+  /// Marks the node as held, so that the patch starts no uninstall.
   public void hold() {
     held = true;
   }
@@ -119,7 +119,7 @@ public final class NodeWork {
     rollout = changed;
   }
 
-  /// Notes that a Job starts which needs a drained node.
+  /// Records that this reconcile starts a Job that needs a drained node.
   public void disrupt() {
     disrupts = true;
   }
@@ -128,7 +128,7 @@ public final class NodeWork {
     return disrupts;
   }
 
-  /// Notes that a new reboot starts.
+  /// Records that this reconcile starts a new reboot.
   public void startReboot() {
     reboot =
         _ ->
@@ -136,7 +136,7 @@ public final class NodeWork {
                 node.node().bootId(), node.context().now().truncatedTo(ChronoUnit.SECONDS), false);
   }
 
-  /// Notes that a reboot's Job has succeeded.
+  /// Records that a reboot's Job has succeeded.
   public void completeReboot() {
     reboot =
         last ->
@@ -145,23 +145,23 @@ public final class NodeWork {
                 : new Verification.Reboot(last.bootId(), last.started(), true);
   }
 
-  /// The node's last reboot after this reconcile.
+  /// Applies [#startReboot] or [#completeReboot] to the stored value.
   public Verification.Reboot reboot(Verification.Reboot stored) {
     return reboot.apply(stored);
   }
 
-  /// Notes a wait that depends on other nodes, and ends at that time if nothing else happens.
+  /// Requests a requeue at this time, for a wait that can end without a watch event.
   public void waitUntil(Instant time) {
     retryAt = time.isBefore(retryAt) ? time : retryAt;
   }
 
-  /// [Instant#MAX] unless the node waits for other nodes.
+  /// The earliest time given to [#waitUntil]; [Instant#MAX] if there is none.
   public Instant retryAt() {
     return retryAt;
   }
 
-  /// Notes that evidence changed the package's record in this reconcile: no stage of it starts
-  /// before a later reconcile has seen that stored.
+  /// Records that a Job's result was applied to the package in this reconcile. Its next stage waits
+  /// until a later reconcile sees that result stored.
   public void judged(PackageRef ref) {
     judged.add(ref.name());
   }
@@ -170,17 +170,17 @@ public final class NodeWork {
     return judged.contains(ref.name());
   }
 
-  /// Notes that a Job counts no more, whatever becomes of it: it goes.
+  /// Discards the result of a Job that this reconcile deletes.
   public void voided(JobFacts job) {
     voided.add(job.name());
   }
 
-  /// Whether the Job still tells anything: not once it is being deleted.
+  /// Whether the Job's result is still relevant: it is neither discarded nor being deleted.
   public boolean counts(JobFacts job) {
     return !job.deleting() && !voided.contains(job.name());
   }
 
-  /// Whether the own cordon is given back in this reconcile.
+  /// Whether the NodeWright releases its cordon in this reconcile.
   public boolean releasesCordon() {
     for (NodeEdit edit : otherEdits) {
       if (edit instanceof NodeEdit.ReleaseCordon) {
@@ -199,17 +199,17 @@ public final class NodeWork {
     otherEdits.add(edit);
   }
 
-  /// Before the patch.
+  /// Adds an action that runs before the node patch.
   public void first(Action action) {
     first.add(action);
   }
 
-  /// After the patch is stored, in the order given.
+  /// Adds an action that runs after the node patch, in the order of the calls.
   public void then(Action action) {
     afterPatch.add(action);
   }
 
-  /// The node-metadata ConfigMap is written, once, before what comes after.
+  /// Writes the node-metadata ConfigMap after the patch, at most once per reconcile.
   public void metadata() {
     if (!metadataWritten) {
       metadataWritten = true;
@@ -219,13 +219,13 @@ public final class NodeWork {
     }
   }
 
-  /// After everything else.
+  /// Adds an action that runs after all others.
   public void last(Action action) {
     last.add(action);
   }
 
-  /// Emits an event for a lasting situation, when it begins and when `text` changes. The event
-  /// comes first, because it reports what was observed.
+  /// Emits an event for an ongoing situation, when it begins and when `text` changes. The event
+  /// precedes the patch, because it reports what was observed.
   ///
   /// @param topic identifies the situation on this node
   public void emitOnChange(String topic, String text, EventType type, String note) {
@@ -246,7 +246,7 @@ public final class NodeWork {
     afterPatch.addAll(node.events(type, stage.word(), note));
   }
 
-  /// What was reported, by node and topic.
+  /// The situations passed to [#emitOnChange], by node and topic.
   public SortedMap<String, String> emittedEvents() {
     return Collections.unmodifiableSortedMap(emittedEvents);
   }
@@ -264,17 +264,18 @@ public final class NodeWork {
     return List.copyOf(verdicts);
   }
 
-  /// Whether the record is left as it is stored.
+  /// Whether no rule has modified the package records.
   public boolean recordStays() {
     return !entriesAreOwn;
   }
 
-  /// Whether the node is patched.
+  /// Whether there is any edit to the node so far.
   public boolean patches() {
     return !edits().isEmpty();
   }
 
-  /// Publishes the node's status where it differs from what is stored.
+  /// Updates the node's status annotation and labels if they differ, and stamps the operator's
+  /// version on any patch.
   public void publish(Status status) {
     String word = status.word();
     if (!node.record().statusText().equals(word) || !node.record().statusLabel().equals(word)) {
@@ -321,8 +322,8 @@ public final class NodeWork {
     return edits;
   }
 
-  /// What the node carries is read before anything is taken away because of it. A patch before that
-  /// does as well: it tests the record.
+  /// Inserts a live read of the node before the first destructive action, because the cache may be
+  /// stale. An earlier patch makes that unnecessary, since it tests the node's annotations.
   private void confirmNode(List<Action> all) {
     for (int i = 0; i < all.size() && !(all.get(i) instanceof Action.PatchNode); i++) {
       if (takesAway(all.get(i))) {
@@ -332,7 +333,7 @@ public final class NodeWork {
     }
   }
 
-  /// Whether it ends work, sets a result aside or makes a pod leave.
+  /// Whether the action stops a Job, marks its result as processed, or removes a pod.
   private static boolean takesAway(Action action) {
     return action instanceof Action.DeleteJob
         || action instanceof Action.EndInterruptJob

@@ -24,8 +24,8 @@ final class RecordEdits {
 
   private RecordEdits() {}
 
-  /// Leaves out the uninstalls of packages whose record was cleared. They begin when they are
-  /// stored.
+  /// Leaves out the uninstall records that were derived for cleared packages but never stored.
+  /// Storing one would start its uninstall.
   static SortedMap<PackageRef, PackageRecord> withoutUnstarted(
       NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
     if (current.values().stream().noneMatch(entry -> unstarted(node, entry))) {
@@ -42,7 +42,7 @@ final class RecordEdits {
         && entry.equals(node.entries().get(entry.ref()));
   }
 
-  /// What the host has of packages without a stored record.
+  /// The saved copies from `managed_<nw>` for packages without a stored record.
   private static List<PackageRecord> cleared(NodeContext node) {
     List<PackageRecord> cleared = new ArrayList<>(node.cleared().values());
     for (PackageRecord entry : node.entries().values()) {
@@ -54,7 +54,7 @@ final class RecordEdits {
     return cleared;
   }
 
-  /// The edit that stores `current`; empty if it is stored.
+  /// The edit that writes `current` to `nodeState_<nw>`; empty if nothing changes.
   @SuppressWarnings("ReferenceEquality") // records that no rule changed are the stored map itself
   static Optional<NodeEdit> state(NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
     SortedMap<PackageRef, PackageRecord> stored = node.record().entries();
@@ -74,8 +74,9 @@ final class RecordEdits {
         : Optional.of(new NodeEdit.PutRecords(put, remove));
   }
 
-  /// Upstream keeps the old version's record until an upgrade succeeds, and after a downgrade. The
-  /// record of an abandoned attempt is dropped, because other tools would report it as failing.
+  /// Whether to keep the record of a version that is no longer current. Upstream keeps it until an
+  /// upgrade succeeds, and after a downgrade. The record of an abandoned attempt is dropped,
+  /// because other tools would report it as failing.
   private static boolean staysAsHistory(
       PackageRecord entry, NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
     String name = entry.ref().name();
@@ -86,9 +87,9 @@ final class RecordEdits {
         .orElseGet(() -> CurrentRecords.named(node.entries(), name).isEmpty());
   }
 
-  /// The edit that makes `managed_<nw>` follow `current`; empty if it does.
+  /// The edit that updates `managed_<nw>` to match `current`; empty if nothing changes.
   ///
-  /// @param create whether to write the annotation even if it has nothing to remember
+  /// @param create whether to write the annotation even if it is empty
   static Optional<NodeEdit> managed(
       NodeContext node, SortedMap<PackageRef, PackageRecord> current, boolean create) {
     Parsed<NodeState> stored = node.record().managed();
