@@ -39,7 +39,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'NodeWright {{ $labels.nodewright_name }}: the state annotation of {{ $value }} nodes cannot be parsed.'
+          summary: 'NodeWright {{ $labels.nodewright_name }}: {{ $value }} nodes have unparsable state or lack their DeploymentPolicy.'
           runbook: docs/operations/alerts.md#nodewrightrecordsunreadable
       - alert: NodeWrightNotProgressing
         expr: |
